@@ -83,12 +83,21 @@ class UploadTest extends SshTest {
     void whatArrivesDamagedNeverTakesTheOldFilesPlace() throws Exception {
         Files.createDirectories(target.getParent());
         Files.writeString(target, "old");
-        machine.program("sha256sum", "cat > /dev/null; echo '0123  -'\n");
+        machine.program("openssl", "cat > /dev/null; echo '0123 *stdin'\n");
         Problem corrupt = problem(ProblemCode.UPLOAD_CORRUPT, () -> upload());
         assertEquals(Retry.SOON, corrupt.retry());
         assertEquals("found=0123", corrupt.detail());
         assertEquals("old", Files.readString(target));
         assertAlone();
+    }
+
+    @Test
+    void aMachineWithoutOpenSslTakesTheSumAllTheSame() throws Exception {
+        machine.program("openssl", "exit 127\n");
+        upload();
+        assertArrayEquals(Files.readAllBytes(source), Files.readAllBytes(target));
+        machine.program("sha256sum", "cat > /dev/null; echo '0123  -'\n");
+        assertEquals("found=0123", problem(ProblemCode.UPLOAD_CORRUPT, () -> upload()).detail());
     }
 
     @Test
