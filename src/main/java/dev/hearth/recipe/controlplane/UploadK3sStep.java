@@ -19,6 +19,7 @@ import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeFacts;
+import dev.hearth.node.NodeShell;
 import dev.hearth.port.Artifacts;
 import dev.hearth.port.KnownSums;
 import dev.hearth.port.ShellWords;
@@ -76,8 +77,10 @@ final class UploadK3sStep implements Step, Scripted {
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         NodeFacts facts = context.require(Keys.facts(node.name()));
-        Releases.K3s k3s = facts.k3s().data() ? planned : new JoiningK3s(spec, planned, ports).in(context);
-        Optional<String> cluster = facts.k3s().data() ? Optional.empty() : otherMinor(k3s, context);
+        // the version was settled before the upload
+        boolean chooses = !facts.k3s().data() && !context.acted();
+        Releases.K3s k3s = chooses ? new JoiningK3s(spec, planned, ports).in(context) : planned;
+        Optional<String> cluster = chooses ? otherMinor(k3s, context) : Optional.empty();
         if (cluster.isPresent()) {
             return new Probe.Impossible(Problem.blocking(ProblemCode.ADD_VERSION_SKEW,
                     Map.of("node", node.name(), "found", cluster.get(), "required", k3s.version())));
@@ -121,8 +124,7 @@ final class UploadK3sStep implements Step, Scripted {
      * @param stamp of the file as it is now
      */
     private Optional<String> sum(NodeFacts facts, Optional<String> stamp) throws ProblemException, InterruptedException {
-        Optional<String> question = stamp
-                .map(now -> KnownSums.sum(List.of("sha256", facts.survey().one("id.machine").orElse(""), K3sPaths.BINARY, now)));
+        Optional<String> question = stamp.map(now -> question(facts, now));
         Optional<String> known = question.flatMap(ports.artifacts()::made);
         if (known.isPresent()) {
             return known;
@@ -134,6 +136,10 @@ final class UploadK3sStep implements Step, Scripted {
         return sum;
     }
 
+    private static String question(NodeFacts facts, String stamp) {
+        return KnownSums.sum(List.of("sha256", facts.survey().one("id.machine").orElse(""), K3sPaths.BINARY, stamp));
+    }
+
     @Override
     public void script(Script script) {
         script.line("machine_arch=$(arch " + ShellWords.readable(node.name()) + ")");
@@ -142,11 +148,11 @@ final class UploadK3sStep implements Step, Scripted {
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
-        Artifacts.Fetched binary = binary(context);
-        ports.shell(node).host().upload(binary.file(), K3sPaths.BINARY, "0755", binary.sha256(), Downloads.progress(context));
-    }
-
-    private Artifacts.Fetched binary(StepContext context) {
-        return context.require(Keys.binary(context.require(Keys.facts(node.name())).arch().orElseThrow()));
+        NodeFacts facts = context.require(Keys.facts(node.name()));
+        Artifacts.Fetched binary = context.require(Keys.binary(facts.arch().orElseThrow()));
+        NodeShell shell = ports.shell(node);
+        shell.host().upload(binary.file(), K3sPaths.BINARY, "0755", binary.sha256(), Downloads.progress(context));
+        // the upload has just read the sum from the node's disk
+        shell.stamp(K3sPaths.BINARY).ifPresent(stamp -> ports.artifacts().keep(question(facts, stamp), binary::sha256));
     }
 }

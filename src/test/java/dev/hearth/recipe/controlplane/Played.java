@@ -139,6 +139,9 @@ final class Played implements StepContext {
     private RemoteHost host(String address) {
         String node = "node" + address.substring(address.length() - 1);
         return port(RemoteHost.class, (name, arguments) -> {
+            if (name.equals("upload")) {
+                return asked.add(node + " upload " + arguments[1]);
+            }
             RemoteCommand command = (RemoteCommand) arguments[0];
             String what = command.name() + " " + command.arguments().getFirst();
             asked.add(node + " " + what);

@@ -25,9 +25,13 @@ class UploadK3sStepTest {
     private final NodeSpec node1 = Played.spec().nodes().getFirst();
 
     private Probe probe() throws Exception {
+        return step().probe(world);
+    }
+
+    private UploadK3sStep step() {
         Releases.K3s k3s = new Releases.K3s("v1.36.3+k3s1", new Download("k3s install script", "https://get.k3s.io", null, null),
                 Map.of(Arch.AMD64, new Download("k3s", "https://github.com/k3s-io/k3s", null, null)), Map.of());
-        return new UploadK3sStep(Played.spec(), node1, k3s, world.ports()).probe(world);
+        return new UploadK3sStep(Played.spec(), node1, k3s, world.ports());
     }
 
     private void there(String stamp) throws Exception {
@@ -50,6 +54,19 @@ class UploadK3sStepTest {
         world.answers.put(SUM, PLANNED + "\n");
         world.answers.put("stamp-file /usr/local/bin/k3s", "1 9 3 uploaded\n");
         assertInstanceOf(Probe.Satisfied.class, probe());
+    }
+
+    @Test
+    void whatTheUploadHasSummedIsNotReadAgainUnlessItWasWrittenToSince() throws Exception {
+        there("1 2 3 before");
+        world.answers.put(SUM, OTHER + "\n");
+        world.answers.put("stamp-file /usr/local/bin/k3s", "1 9 3 uploaded\n");
+        world.acted = true;
+        step().act(world);
+        assertInstanceOf(Probe.Satisfied.class, probe());
+        assertEquals(List.of("node1 upload /usr/local/bin/k3s"), world.asked.stream().filter(asked -> !asked.contains("stamp-file")).toList());
+        world.answers.put("stamp-file /usr/local/bin/k3s", "1 9 3 written-to\n");
+        assertInstanceOf(Probe.Needed.class, probe());
     }
 
     @Test
