@@ -253,12 +253,13 @@ public final class HomeWorkbench implements Workbench {
     public Running start(Prepared prepared, Event.Mode mode, Consumer<Entry> listener, Consumer<LogLine> log) throws ProblemException {
         Consumer<StepLog> lines = line -> log.accept(LogLine.said(line.at(), line.step(), line.text(), prepared.plan()));
         if (mode == Event.Mode.DRY_RUN) {
-            return new PlainRun(new Engine(Clock.system(), Limits.usual()).start(prepared.plan(), mode, new MemoryJournal(), once.during(mode, listener), lines));
+            return new PlainRun(new Engine(Clock.system(), Limits.usual()).start(prepared.plan(), mode, new MemoryJournal(), once.look().andThen(listener), lines));
         }
         String name = prepared.spec().name();
         ClusterLock lock = runs.lock(prepared.spec(), hosts);
         FileJournal journal = FileJournal.open(journal(name));
-        RunHandle run = new Engine(Clock.system(), Limits.usual(), lock).start(prepared.plan(), mode, journal, once.during(mode, listener), lines);
+        OnceHosts.Look look = once.look();
+        RunHandle run = new Engine(Clock.system(), Limits.usual(), look.until(lock)).start(prepared.plan(), mode, journal, look.andThen(listener), lines);
         return new JournaledRun(run, journal, lock, at -> {
             if (prepared.builds()) {
                 clusters.built(name, at);

@@ -4,6 +4,7 @@ package dev.hearth.app;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.exec.Baton;
 import dev.hearth.engine.run.Entry;
 import dev.hearth.engine.run.Event;
 import dev.hearth.node.Together;
@@ -26,8 +27,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Machines that are asked the same question once in a look: half of what its steps want to know of a node, another has asked already. While
- * anything is changed by this Hearth every question goes to the machine.
+ * Machines that are asked the same question once in a look: half of what its steps want to know of a node, another has asked already. Every
+ * run begins as a look; from its first act to its end every question of this Hearth goes to the machine.
  */
 final class OnceHosts implements RemoteHosts {
     /** For a look that waits for something to change. */
@@ -83,18 +84,43 @@ final class OnceHosts implements RemoteHosts {
         this.hosts = hosts;
     }
 
-    /** Knows of a run until its end. Neither what was answered before counts, nor is it kept afterwards: a kubeconfig and tokens are among it. */
-    Consumer<Entry> during(Event.Mode mode, Consumer<Entry> listener) {
-        AtomicInteger running = mode == Event.Mode.DRY_RUN ? looks : changes;
-        running.incrementAndGet();
+    /** A run begins. Neither what was answered before counts, nor is it kept afterwards: a kubeconfig and tokens are among it. */
+    Look look() {
+        looks.incrementAndGet();
         forget();
-        return entry -> {
-            if (entry.event() instanceof Event.RunEnded) {
-                running.decrementAndGet();
+        return new Look();
+    }
+
+    /** A run, which only looks until the first of its steps acts. It has to hear the run's end. */
+    final class Look implements Consumer<Entry> {
+        private boolean acts;
+        private boolean ended;
+
+        /** By the baton and not by an event: no step acts without it, whereas a listener that throws hears no more. */
+        Baton until(Baton baton) {
+            return () -> {
+                act();
+                baton.hold();
+            };
+        }
+
+        private synchronized void act() {
+            if (!acts && !ended) {
+                acts = true;
+                changes.incrementAndGet();
                 forget();
             }
-            listener.accept(entry);
-        };
+        }
+
+        @Override
+        public synchronized void accept(Entry entry) {
+            if (entry.event() instanceof Event.RunEnded) {
+                ended = true;
+                looks.decrementAndGet();
+                forget();
+                changes.addAndGet(acts ? -1 : 0);
+            }
+        }
     }
 
     private void forget() {

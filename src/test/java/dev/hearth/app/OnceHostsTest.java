@@ -9,6 +9,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.exec.Baton;
 import dev.hearth.engine.run.Entry;
 import dev.hearth.engine.run.Event;
 import dev.hearth.port.CommandResult;
@@ -74,23 +75,45 @@ class OnceHostsTest {
         run.accept(new Entry(1, Instant.EPOCH, new Event.RunEnded(Event.Outcome.READY, Duration.ZERO)));
     }
 
+    private OnceHosts.Look acting() throws ProblemException, InterruptedException {
+        OnceHosts.Look run = hosts.look();
+        run.until(() -> {}).hold();
+        return run;
+    }
+
+    @Test
+    void aRunIsALookUntilItsFirstStepIsToAct() throws Exception {
+        OnceHosts.Look run = hosts.look();
+        List<String> whileLocking = new ArrayList<>();
+        Baton baton = run.until(() -> whileLocking.add(answer(UNIT)));
+        assertEquals(List.of("1", "1"), List.of(answer(UNIT), answer(UNIT)));
+        baton.hold();
+        baton.hold();
+        assertEquals(List.of("2", "3"), whileLocking);
+        assertEquals(List.of("4", "5"), List.of(answer(UNIT), answer(UNIT)));
+        end(run);
+        baton.hold();
+        hosts.look();
+        assertEquals(List.of("7", "7"), List.of(answer(UNIT), answer(UNIT)), "neither many acts nor one that came too late outlast their run");
+    }
+
     @Test
     void aLookAsksTheSameOnce() throws Exception {
-        Consumer<Entry> look = hosts.during(Event.Mode.DRY_RUN, entry -> {});
+        Consumer<Entry> look = hosts.look();
         assertEquals("1", answer(UNIT));
         assertEquals("1", answer(UNIT));
         assertEquals("2", answer(UNIT.asRoot()), "another question");
         end(look);
         assertEquals("3", answer(UNIT), "nobody looks");
-        hosts.during(Event.Mode.DRY_RUN, entry -> {});
+        hosts.look();
         assertEquals("4", answer(UNIT), "the next look knows nothing of the last");
     }
 
     @Test
     void whileSomethingIsChangedEveryQuestionGoesToTheMachine() throws Exception {
-        hosts.during(Event.Mode.DRY_RUN, entry -> {});
+        hosts.look();
         assertEquals("1", answer(UNIT));
-        Consumer<Entry> run = hosts.during(Event.Mode.APPLY, entry -> {});
+        OnceHosts.Look run = acting();
         assertEquals("2", answer(UNIT));
         assertEquals("3", answer(UNIT));
         end(run);
@@ -100,8 +123,8 @@ class OnceHostsTest {
 
     @Test
     void answersAreForgottenWhenALookEnds() throws Exception {
-        hosts.during(Event.Mode.DRY_RUN, entry -> {});
-        Consumer<Entry> other = hosts.during(Event.Mode.DRY_RUN, entry -> {});
+        hosts.look();
+        Consumer<Entry> other = hosts.look();
         assertEquals("1", answer(UNIT));
         end(other);
         assertEquals("2", answer(UNIT));
@@ -109,7 +132,7 @@ class OnceHostsTest {
 
     @Test
     void whatIsSentAndWhatFailedIsNotKept() throws Exception {
-        hosts.during(Event.Mode.DRY_RUN, entry -> {});
+        hosts.look();
         RemoteCommand sent = UNIT.withInput(Secret.of("token"));
         assertEquals("1", answer(sent));
         assertEquals("2", answer(sent));
@@ -122,7 +145,7 @@ class OnceHostsTest {
     @Test
     void whatALookWillAskIsAskedWithItsFirstQuestion() throws Exception {
         RemoteCommand facts = RemoteCommand.of("survey", "sh").asRoot();
-        hosts.during(Event.Mode.DRY_RUN, entry -> {});
+        hosts.look();
         hosts.connect(NODE).expect(List.of(UNIT.asRoot(), OTHER));
         assertEquals("1.0", answer(facts));
         assertEquals(List.of("1.1", "1.2", "2"), List.of(answer(UNIT.asRoot()), answer(OTHER), answer(UNIT)));
@@ -131,7 +154,7 @@ class OnceHostsTest {
 
     @Test
     void whatWasNotAnsweredWithTheOthersIsAskedByItself() throws Exception {
-        hosts.during(Event.Mode.DRY_RUN, entry -> {});
+        hosts.look();
         answers = 1;
         hosts.connect(NODE).expect(List.of(OTHER));
         assertEquals(List.of("1.0", "2"), List.of(answer(UNIT.asRoot()), answer(OTHER)));
@@ -142,7 +165,7 @@ class OnceHostsTest {
 
     @Test
     void whileSomethingIsChangedNothingIsAskedAhead() throws Exception {
-        hosts.during(Event.Mode.APPLY, entry -> {});
+        acting();
         hosts.connect(NODE).expect(List.of(OTHER));
         assertEquals(List.of("1", "2"), List.of(answer(UNIT.asRoot()), answer(OTHER)));
     }

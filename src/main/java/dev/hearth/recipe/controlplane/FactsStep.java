@@ -72,7 +72,7 @@ final class FactsStep implements Step, Scripted {
     /** What the next steps ask of it; those of the cluster ask the first server. */
     private List<RemoteCommand> soon() {
         String unit = Configs.unit(node);
-        Stream<RemoteCommand> own = Stream.of(NodeCommands.readFile(K3sPaths.SYSCTL), NodeCommands.readFile(K3sPaths.CONFIG),
+        Stream<RemoteCommand> own = Stream.of(NodeCommands.readFile(K3sPaths.SYSCTL), NodeCommands.readFile(K3sPaths.REGISTRIES), NodeCommands.readFile(K3sPaths.CONFIG),
                 NodeCommands.unitState(unit), NodeCommands.k3sProcess(unit));
         Stream<String> credentials = node.equals(spec.firstServer()) ? Stream.of(K3sPaths.KUBECONFIG, K3sPaths.TOKEN, K3sPaths.AGENT_TOKEN) : Stream.of();
         return Stream.concat(own, credentials.map(NodeCommands::readFile)).toList();
