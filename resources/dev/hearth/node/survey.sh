@@ -45,8 +45,10 @@ trap 'rm -rf "$work"' EXIT
 say shell.tmp yes
 
 # Slow things first, side by side.
+# The second ping is for one that knows no fractions of a second, and not for an address that is silent.
+pings() { ping -c 3 -i 0.2 -W 1 "$1" || { ! grep -q 'packet loss' "$work/ping.$1" && ping -c 1 -W 1 "$1"; }; }
 for a in $2; do
-  { ip neigh flush to "$a" >/dev/null 2>&1; { ping -c 3 -i 0.2 -W 1 "$a" || ping -c 1 -W 1 "$a"; } > "$work/ping.$a" 2>/dev/null && echo "$a" > "$work/pong.$a"; } &
+  { ip neigh flush to "$a" >/dev/null 2>&1; pings "$a" > "$work/ping.$a" 2>/dev/null && echo "$a" > "$work/pong.$a"; } &
 done
 for u in $3; do
   { if have curl; then c=$(curl -s -o /dev/null -m 5 -w '%{http_code}' "$u"); r=$?
