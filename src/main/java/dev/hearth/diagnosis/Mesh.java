@@ -23,7 +23,7 @@ record Mesh(Subject from, List<Subject> nodes, Optional<Survey> answer) {
     static List<String> knocks(Subject node, List<Subject> nodes) {
         Stream<String> shared = joins(node, nodes) ? Stream.of("tcp:6443:" + vip(node)) : Stream.of();
         return Stream.concat(others(node, nodes)
-                .flatMap(other -> ports(node.node(), other.node()).stream().map(port -> port + ":" + other.node().address())), shared)
+                .flatMap(other -> ports(node.node(), other).stream().map(port -> port + ":" + other.node().address())), shared)
                 .distinct().toList();
     }
 
@@ -49,16 +49,17 @@ record Mesh(Subject from, List<Subject> nodes, Optional<Survey> answer) {
 
     /** {@code proto:port:address} of what the others reach on a node. */
     static List<String> callers(Subject node, List<Subject> nodes) {
-        return others(node, nodes).flatMap(other -> ports(other.node(), node.node()).stream().map(port -> port + ":" + other.node().address())).toList();
+        return others(node, nodes).flatMap(other -> ports(other.node(), node).stream().map(port -> port + ":" + other.node().address())).toList();
     }
 
     private static Stream<Subject> others(Subject node, List<Subject> nodes) {
         return nodes.stream().filter(other -> !other.node().equals(node.node()));
     }
 
-    private static List<String> ports(NodeSpec from, NodeSpec to) {
-        List<String> ports = new ArrayList<>(List.of("tcp:10250", "udp:8472"));
-        if (to.role() == Role.SERVER) {
+    /** Not VXLAN's where this cluster's k3s has it: all would wait to the end of their time for an answer that never comes. */
+    private static List<String> ports(NodeSpec from, Subject to) {
+        List<String> ports = new ArrayList<>(to.ours() && to.facts().k3s().active() ? List.of("tcp:10250") : List.of("tcp:10250", "udp:8472"));
+        if (to.server()) {
             ports.add("tcp:6443");
             if (from.role() == Role.SERVER) {
                 ports.addAll(List.of("tcp:2379", "tcp:2380"));

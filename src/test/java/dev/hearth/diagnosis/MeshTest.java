@@ -49,6 +49,16 @@ class MeshTest {
     }
 
     @Test
+    void nobodyWaitsForAnAnswerOfTheVxlanOfANodeThatRuns() throws ProblemException {
+        List<Subject> nodes = PreflightChecksTest.subjects("old.config=home\nold.unit=k3s active");
+        assertEquals(List.of("udp:8472:192.168.5.13"), Mesh.knocks(nodes.getFirst(), nodes).stream().filter(knock -> knock.startsWith("udp")).toList());
+        assertTrue(Mesh.callers(nodes.get(1), nodes).stream().allMatch(knock -> knock.startsWith("tcp")));
+        assertTrue(Mesh.knocks(nodes.get(1), nodes).contains("udp:8472:192.168.5.11"), "its way to the others is tried");
+        List<Subject> stopped = PreflightChecksTest.subjects("old.config=home\nold.unit=k3s inactive");
+        assertTrue(Mesh.knocks(stopped.getFirst(), stopped).contains("udp:8472:192.168.5.12"));
+    }
+
+    @Test
     void allWellIsOk() throws ProblemException {
         Mesh mesh = mesh("", "", "");
         assertEquals(Outcome.ok("5/5"), mesh.open());
