@@ -22,41 +22,40 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(KeepNodeLogs.class)
 class KilledPlatformLabTest {
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
-    /** From its first act on, in milliseconds; a fourth of it on average, which makes for some twenty ends on the way. */
-    private static final int LONGEST = 30_000;
+    private static final int KILLS = 30;
+    /** From its first act on, in milliseconds; a fourth of it on average. */
+    private static final int LONGEST = 16_000;
 
     @TempDir
     private Path folder;
 
+    /** Where a platform stands before the last of the kills, another one is begun. */
     @Test
     void aPlatformWhoseHearthWasKilledIsTheSameAsAnother() throws Exception {
         System.out.println("lab: -Dhearth.seed=" + SEED);
         Random random = new Random(SEED);
-        HearthAtDesk disturbed = bare("disturbed");
-        int killed = 0;
-        while (!ends(disturbed, random)) {
-            killed++;
-        }
-        HearthAtDesk.Ended last = disturbed.run("apply");
-        assertEquals(0, last.exitCode(), last.output());
-        assertEquals(List.of(), disturbed.run("apply").acted());
-        System.out.println("lab: killed " + killed + " times on the way to the whole platform");
-        Map<String, String> objects = Inventory.of(disturbed.kubeconfig());
-
         HearthAtDesk undisturbed = bare("undisturbed");
         HearthAtDesk.Ended whole = undisturbed.run("apply");
         assertEquals(0, whole.exitCode(), whole.output());
-        Map<String, String> others = Inventory.of(undisturbed.kubeconfig());
-        System.out.println("lab: " + others.size() + " objects compared");
-        assertEquals(String.join("\n", others.values()), String.join("\n", objects.values()));
+        Map<String, String> objects = Inventory.of(undisturbed.kubeconfig());
+        for (int killed = 0; killed < KILLS;) {
+            HearthAtDesk disturbed = bare("after-" + killed);
+            while (!ends(disturbed, random)) {
+                killed++;
+            }
+            assertEquals(List.of(), disturbed.run("apply").acted());
+            assertEquals(String.join("\n", objects.values()), String.join("\n", Inventory.of(disturbed.kubeconfig()).values()));
+            System.out.println("lab: killed " + killed + " times so far; the same " + objects.size() + " objects");
+        }
     }
 
-    /** Whether it came to its end before it was killed; it has done something by then, or there would be no end. */
+    /** Whether it came to its end before it was killed, which has to be a good one; it has done something by then, or there would be no end. */
     private boolean ends(HearthAtDesk hearth, Random random) throws Exception {
         Path output = folder.resolve("killed.log");
         Process process = hearth.start("apply", output);
         HearthAtDesk.comesTo("", process, output);
         if (process.waitFor((long) (random.nextDouble() * random.nextDouble() * LONGEST), TimeUnit.MILLISECONDS)) {
+            assertEquals(0, process.exitValue(), Files.readString(output));
             return true;
         }
         process.destroyForcibly().waitFor();
