@@ -40,6 +40,7 @@ record Starts(Map<String, String> all, Map<String, String> vips) {
         Map<String, String> still = new TreeMap<>(later.all);
         still.keySet().retainAll(all.keySet());
         assertEquals(all, still);
+        assertTrue(later.vips.keySet().containsAll(vips.keySet()), () -> "kube-vip's pods were replaced: " + vips + ", then " + later.vips);
         long again = vips.entrySet().stream().filter(one -> !one.getValue().equals(later.vips.get(one.getKey()))).count();
         System.out.printf("lab: %d services and pods run on; of %d kube-vips, %d began again%n", all.size(), vips.size(), again);
     }
