@@ -2,13 +2,9 @@
 package dev.hearth.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,10 +18,6 @@ class AdoptionLabTest {
     @Test
     void aServerJoinsAClusterThatWasMadeByHand(@TempDir Path folder) throws Exception {
         Lab.fresh(3);
-        String byHand = Lab.bare(3);
-        Matcher join = Pattern.compile("join node3 +([0-9.]+) s").matcher(byHand);
-        assertTrue(join.find(), byHand);
-        Lab.fresh(3);
         Lab.bare(2);
         List<String> before = untouched("node1", "node2");
         HearthAtDesk hearth = new HearthAtDesk(folder);
@@ -35,8 +27,6 @@ class AdoptionLabTest {
         assertEquals(0, grown.exitCode(), grown.output());
         assertEquals(before, untouched("node1", "node2"));
         assertEquals("node1 node2 node3", Lab.kubectl(hearth.kubeconfig(), "get", "nodes", "-o", "jsonpath={.items[*].metadata.name}"));
-        System.out.printf(Locale.ROOT, "lab: the third server by hand %s s, the same by hearth add-node %.1f s: %.2f times; with its checks and downloads %.1f s, of them %s%n", join.group(1),
-                grown.secondsOn("node3"), grown.secondsOn("node3") / Double.parseDouble(join.group(1)), grown.seconds(), grown.slowest(4));
     }
 
     /** As a plain install leaves it: one server, and the API at its own address. It is watched, and an agent joins it. */

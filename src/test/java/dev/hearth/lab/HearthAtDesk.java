@@ -100,11 +100,7 @@ final class HearthAtDesk {
 
     /** Starts a command on the plan; its output goes to {@code output}, as JSON lines. */
     Process start(String command, Path output, String... more) throws IOException {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Djavax.net.ssl.trustStore=" + Lab.STATE.resolve("world/truststore.p12"), "-Djavax.net.ssl.trustStorePassword=changeit",
-                "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-                "dev.hearth.Launcher"));
+        List<String> words = new ArrayList<>(program());
         words.addAll(List.of(command.split(" ")));
         words.add(plan.toString());
         // An export asks no machine, and so for no secret.
@@ -123,6 +119,17 @@ final class HearthAtDesk {
                 Map.of("XDG_CONFIG_HOME", folder.resolve("config").toString(), "XDG_DATA_HOME", folder.resolve("data").toString(),
                         "XDG_CACHE_HOME", folder.resolve("cache").toString(), "XDG_STATE_HOME", folder.resolve("state").toString()),
                 output, words);
+    }
+
+    /** The classes that were just compiled, or with {@code -Dhearth.program=FILE} one that is installed. */
+    private static List<String> program() {
+        List<String> trust = List.of("-Djavax.net.ssl.trustStore=" + Lab.STATE.resolve("world/truststore.p12"), "-Djavax.net.ssl.trustStorePassword=changeit");
+        String installed = System.getProperty("hearth.program");
+        if (installed != null) {
+            return List.of("env", "JAVA_TOOL_OPTIONS=" + String.join(" ", trust), Path.of(installed).toAbsolutePath().toString());
+        }
+        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), trust.getFirst(), trust.getLast(),
+                "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), "dev.hearth.Launcher");
     }
 
     /**
@@ -177,9 +184,9 @@ final class HearthAtDesk {
             return output.lines().filter(line -> line.contains("\"event\":\"step-failed\"")).map(line -> line.replaceAll(".*\"code\":\"([^\"]*)\".*", "$1")).toList();
         }
 
-        /** What the steps of a machine took together, one after the other. */
-        double secondsOn(String node) {
-            return Pattern.compile("\"step\":\"" + node + "/[^\"]*\".*\"took\":\"([^\"]*)\"").matcher(output).results().mapToDouble(found -> Duration.parse(found.group(1)).toMillis() / 1e3).sum();
+        /** Wall clock of its last run, from the first look at the machines to the proof: in the window, all that follows the review. */
+        double secondsOfRun() {
+            return Duration.parse(Pattern.compile("\"event\":\"run-ended\".*\"took\":\"([^\"]*)\"").matcher(output).results().toList().getLast().group(1)).toMillis() / 1e3;
         }
 
         /** Where the time went: the steps that took longest, each with its seconds. */

@@ -17,7 +17,7 @@ final class Lab {
     static final Path STATE = Path.of(System.getenv().getOrDefault("HEARTH_LAB", "/var/tmp/hearth-lab"));
     /** Longer than anything takes that does not hang, on the slowest machine so far: no test here is about speed. */
     static final Duration HANGS = Duration.ofMinutes(20);
-    private static final Path FOLDER = Path.of(System.getProperty("hearth.lab", "../shared/lab")).toAbsolutePath().normalize();
+    static final Path FOLDER = Path.of(System.getProperty("hearth.lab", "../shared/lab")).toAbsolutePath().normalize();
 
     private Lab() {}
 
@@ -44,7 +44,14 @@ final class Lab {
         lab("cut", node);
         Path disk = STATE.resolve("nodes").resolve(node);
         done(List.of("sh", "-c", "umount -l \"$1/root\"; rm -rf \"$1\"", "wipe", disk.toString()));
+        // It has another network card: the desk would go on calling the old one for half a minute.
+        lab("exec", "ip", "neigh", "flush", "all");
         lab("boot", node);
+    }
+
+    /** Its fingerprint, as somebody at the machine reads it. */
+    static String hostKey(String node) {
+        return lab("ssh", node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub").split(" ")[1];
     }
 
     /** A cluster by hand, on as many machines; says how long each part took. */
@@ -100,7 +107,8 @@ final class Lab {
         return all;
     }
 
-    private static String done(List<String> words) {
+    /** Runs a program, which must end with 0. */
+    static String done(List<String> words) {
         try {
             Path output = Files.createTempFile("lab", ".out");
             Process process = new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(output.toFile()).start();

@@ -221,7 +221,7 @@ class PlatformLabTest {
                 .allMatch(line -> line.matches(".* (([1-9][0-9]*)/\\2 +Running|0/[0-9]+ +Completed) .*")));
         Starts before = Starts.of(hearth.kubeconfig(), List.of("node1", "node2"));
         HearthAtDesk.Ended ended = hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13",
-                "--host-key", "node3=" + Lab.lab("ssh", "node3", "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub").split(" ")[1]);
+                "--host-key", "node3=" + Lab.hostKey("node3"));
         assertEquals(0, ended.exitCode(), ended.output());
         System.out.printf("lab: a third server joined the whole platform %.1f s%n", ended.seconds());
         before.stillIn(Starts.of(hearth.kubeconfig(), List.of("node1", "node2")));

@@ -110,7 +110,7 @@ class TroubleLabTest {
         HearthAtDesk.Ended refused = hearth.run("repair");
         assertEquals(3, refused.exitCode(), () -> "another key than before is nobody's word: " + refused.output());
         assertTrue(refused.output().contains("ssh-host-key-changed"), refused.output());
-        repaired("--host-key", "node3=" + Lab.lab("ssh", "node3", "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub").split(" ")[1]);
+        repaired("--host-key", "node3=" + Lab.hostKey("node3"));
         assertEquals(own, kubectl("-n", "own", "get", "configmap", "kept", "-o", "yaml"));
     }
 
