@@ -97,13 +97,25 @@ record Mesh(Subject from, List<Subject> nodes, Optional<Survey> answer) {
                 .filter(words -> words.length == 4 && (own || !words[0].equals(vip(from))) && tells(words)).toList();
     }
 
-    Outcome largePackets() {
-        List<String[]> sent = answer.map(found -> found.words("mesh.mtu")).orElse(List.of()).stream().filter(words -> words.length == 3).toList();
+    /**
+     * A newcomer finds nobody who answers its packets, for all others run k3s: then theirs count, when all of them arrived and were as large as its own.
+     *
+     * @param all what every node found
+     */
+    Outcome largePackets(List<Mesh> all) {
+        List<String[]> sent = large().toList();
         if (sent.isEmpty()) {
-            return Outcome.notChecked();
+            List<String[]> came = all.stream().flatMap(Mesh::large).filter(words -> words[0].equals(from.node().address().toString())).toList();
+            return FleetChecks.mtuOf(from).filter(own -> !came.isEmpty() && came.stream().allMatch(words -> words[1].equals(own) && words[2].equals("ok")))
+                    .map(Outcome::ok).orElseGet(Outcome::notChecked);
         }
         String lost = sent.stream().filter(words -> words[2].equals("lost")).map(words -> name(words[0]) + " " + words[1]).collect(Collectors.joining(", "));
         return lost.isEmpty() ? Outcome.ok(sent.getFirst()[1]) : Outcome.shouldFix(ProblemCode.PREFLIGHT_MTU_PATH, lost, "-");
+    }
+
+    /** Address, bytes, and {@code ok} or {@code lost}. */
+    private Stream<String[]> large() {
+        return answer.stream().flatMap(found -> found.words("mesh.mtu").stream()).filter(words -> words.length == 3);
     }
 
     private String name(String address) {

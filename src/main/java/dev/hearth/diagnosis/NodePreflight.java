@@ -72,7 +72,7 @@ public final class NodePreflight implements Preflight {
                 if (Mesh.joins(mesh.from(), subjects)) {
                     findings.add(mesh.shared().on("add.api", mesh.from().node().name()));
                 }
-                findings.add(mesh.largePackets().on("net.mtu.path", mesh.from().node().name()));
+                findings.add(mesh.largePackets(meshes).on("net.mtu.path", mesh.from().node().name()));
             }
         }
         Offers offers = Offers.of(subjects, meshes, findings, hosts);

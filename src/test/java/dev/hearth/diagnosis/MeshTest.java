@@ -58,11 +58,19 @@ class MeshTest {
         assertTrue(Mesh.knocks(stopped.getFirst(), stopped).contains("udp:8472:192.168.5.12"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"1500 ok, OK", "1500 lost, NOT_CHECKED", "1400 ok, NOT_CHECKED"})
+    void theLargePacketsThatCameToANewcomerCountForIt(String came, Status status) throws ProblemException {
+        Mesh member = mesh("mtu=192.168.5.13 1500 ok", "mtu=192.168.5.13 " + came, "");
+        Mesh newcomer = new Mesh(member.nodes().getLast(), member.nodes(), Optional.of(Survey.parse("node3", "survey=1\nend=ok\n")));
+        assertEquals(status, newcomer.largePackets(List.of(member, newcomer)).status());
+    }
+
     @Test
     void allWellIsOk() throws ProblemException {
         Mesh mesh = mesh("", "", "");
         assertEquals(Outcome.ok("5/5"), mesh.open());
-        assertEquals(Outcome.ok("1500"), mesh.largePackets());
+        assertEquals(Outcome.ok("1500"), mesh.largePackets(List.of()));
     }
 
     @Test
@@ -118,7 +126,7 @@ class MeshTest {
 
     @Test
     void largePacketsThatAreLostAreNamed() throws ProblemException {
-        Outcome outcome = mesh("mtu=192.168.5.13 1500 ok", "mtu=192.168.5.13 1500 lost", "").largePackets();
+        Outcome outcome = mesh("mtu=192.168.5.13 1500 ok", "mtu=192.168.5.13 1500 lost", "").largePackets(List.of());
         assertEquals(Status.SHOULD_FIX, outcome.status());
         assertEquals("node3 1500", outcome.found());
     }
@@ -128,7 +136,7 @@ class MeshTest {
     void theWaysToANewcomerAreItsConcernWhoeverFindsThemShut() throws ProblemException {
         Report report = new Report(Instant.EPOCH, List.of(
                 mesh("13 udp 8472 ok", "13 udp 8472 timeout", "").open().on("net.mesh.ports", "node1"),
-                mesh("mtu=192.168.5.13 1500 ok", "mtu=192.168.5.13 1500 lost", "").largePackets().on("net.mtu.path", "node1"),
+                mesh("mtu=192.168.5.13 1500 ok", "mtu=192.168.5.13 1500 lost", "").largePackets(List.of()).on("net.mtu.path", "node1"),
                 Outcome.blocking(ProblemCode.PREFLIGHT_MESH, "node2 192.168.5.12, node3 192.168.5.13", "ping").on("net.mesh", "node1"),
                 Outcome.blocking(ProblemCode.PREFLIGHT_HOSTNAME_TWICE, "node3 (node1, node3)", "-").on("id.hostname", "node1")));
         assertEquals(List.of("node1/net.mesh.ports", "node1/net.mtu.path", "node1/net.mesh"), open(report, "node3"));
@@ -153,6 +161,6 @@ class MeshTest {
         List<Subject> nodes = PreflightChecksTest.subjects("");
         Mesh mesh = new Mesh(nodes.getFirst(), nodes, Optional.empty());
         assertEquals(Status.NOT_CHECKED, mesh.open().status());
-        assertEquals(Status.NOT_CHECKED, mesh.largePackets().status());
+        assertEquals(Status.NOT_CHECKED, mesh.largePackets(List.of()).status());
     }
 }
