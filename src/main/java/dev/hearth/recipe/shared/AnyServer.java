@@ -42,7 +42,7 @@ public final class AnyServer {
 
     /** Of a cluster that stands, for who asks without a run. */
     public static <T> T ask(ClusterSpec spec, Ports ports, Secret kubeconfig, Question<T> question) throws ProblemException, InterruptedException {
-        return ask(all(spec), ports, kubeconfig, question);
+        return ask(all(spec, spec.addresses().vip().toString()), ports, kubeconfig, question);
     }
 
     private static <T> T ask(Set<String> addresses, Ports ports, Secret kubeconfig, Question<T> question) throws ProblemException, InterruptedException {
@@ -65,16 +65,28 @@ public final class AnyServer {
         return NOT_HERE.contains(e.problem().code());
     }
 
-    /** While the cluster begins there is one server and no VIP: asking others would only wait for silence. */
+    /**
+     * While the cluster begins there is one server and no VIP: asking others would only wait for silence. One that was cut short before kube-vip, or has
+     * lost it, has no VIP either, and every question would wait three seconds there: its server is asked first.
+     */
     private static Set<String> addresses(ClusterSpec spec, StepContext context) {
         Standing standing = context.require(Keys.STANDING);
+        String vip = spec.addresses().vip().toString();
         String lead = standing.lead().address().toString();
-        boolean more = standing.begun() || context.find(Keys.VIP).isPresent();
-        return more ? all(spec, lead) : Set.of(lead);
+        if ((standing.begun() && carried(spec, context)) || context.find(Keys.VIP).isPresent()) {
+            return all(spec, vip, lead);
+        }
+        return standing.begun() ? all(spec, lead, vip) : Set.of(lead);
+    }
+
+    /** Whether a server had the VIP when it was looked at. */
+    private static boolean carried(ClusterSpec spec, StepContext context) {
+        return spec.servers().stream()
+                .anyMatch(server -> context.find(Keys.facts(server.name())).flatMap(facts -> facts.interfaceOf(spec.addresses().vip())).isPresent());
     }
 
     private static Set<String> all(ClusterSpec spec, String... before) {
-        return Stream.of(Stream.of(spec.addresses().vip().toString()), Stream.of(before), spec.servers().stream().map(NodeSpec::address).map(Object::toString))
-                .flatMap(each -> each).collect(Collectors.toCollection(LinkedHashSet::new));
+        return Stream.concat(Stream.of(before), spec.servers().stream().map(NodeSpec::address).map(Object::toString))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

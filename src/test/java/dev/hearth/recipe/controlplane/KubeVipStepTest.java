@@ -173,6 +173,22 @@ class KubeVipStepTest {
         world.objects.put(KubeVip.manifests(Ipv4.of(vip), networkInterface, RELEASE, KubeVipSettings.DEFAULT).getLast());
     }
 
+    /** Each question there is three seconds of silence, and this step has seven. */
+    @Test
+    void aSharedAddressThatNoServerHasIsNotWaitedFor() throws Exception {
+        world.silent.add("192.168.5.200");
+        step().act(world);
+        assertEquals(List.of("192.168.5.11"), world.opened.stream().distinct().toList());
+    }
+
+    /** It moves when a server goes away, and that server's own address does not. */
+    @Test
+    void aSharedAddressThatAServerHasIsAskedFirst() throws Exception {
+        world.facts(2, "net.address=eth0 192.168.5.200/32 static\n");
+        step().probe(world);
+        assertEquals(List.of("192.168.5.200"), world.opened.stream().distinct().toList());
+    }
+
     @Test
     void aServerWithoutPowerIsNotAsked() throws Exception {
         world.silent.add("192.168.5.200");

@@ -53,6 +53,8 @@ final class Played implements StepContext {
     final Map<String, String> answers = new HashMap<>();
     /** Node, command name and first argument. */
     final List<String> asked = new ArrayList<>();
+    /** Addresses at which the API was asked for. */
+    final List<String> opened = new ArrayList<>();
     final List<String> applied = new ArrayList<>();
     final List<Manifest> manifests = new ArrayList<>();
     final Map<String, ClusterApi.Applied> compared = new HashMap<>();
@@ -154,6 +156,7 @@ final class Played implements StepContext {
     }
 
     private ClusterApi api(String address) {
+        opened.add(address);
         return port(ClusterApi.class, (name, arguments) -> {
             if (silent.contains(address)) {
                 ProblemException silence = Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", address)).retry(Retry.SOON).asException();
