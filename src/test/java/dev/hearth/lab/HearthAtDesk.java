@@ -196,6 +196,11 @@ final class HearthAtDesk {
                     .map(found -> "%s %.1f s".formatted(found.group(1), Duration.parse(found.group(2)).toMillis() / 1e3)).toList();
         }
 
+        /** The step that began to act last. */
+        String lastActing() {
+            return Pattern.compile("\"event\":\"step-acting\",\"step\":\"([^\"]*)\"").matcher(output).results().map(found -> found.group(1)).reduce("none", (before, later) -> later);
+        }
+
         /** Steps that changed something; one that only waits says that it acts, too, without changes. */
         List<String> acted() {
             return output.lines().filter(line -> line.contains("\"event\":\"step-acting\"") && line.contains("\"changes\":[{")).toList();

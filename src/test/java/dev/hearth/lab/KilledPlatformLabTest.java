@@ -40,9 +40,11 @@ class KilledPlatformLabTest {
         Map<String, String> objects = Inventory.of(undisturbed.kubeconfig());
         for (int killed = 0; killed < KILLS;) {
             HearthAtDesk disturbed = bare("after-" + killed);
-            while (!ends(disturbed, random)) {
+            while (killed < KILLS && !ends(disturbed, random)) {
                 killed++;
             }
+            HearthAtDesk.Ended last = disturbed.run("apply");
+            assertEquals(0, last.exitCode(), last.output());
             assertEquals(List.of(), disturbed.run("apply").acted());
             assertEquals(String.join("\n", objects.values()), String.join("\n", Inventory.of(disturbed.kubeconfig()).values()));
             System.out.println("lab: killed " + killed + " times so far; the same " + objects.size() + " objects");
@@ -59,6 +61,7 @@ class KilledPlatformLabTest {
             return true;
         }
         process.destroyForcibly().waitFor();
+        System.out.println("lab: killed in " + new HearthAtDesk.Ended(process.exitValue(), Files.readString(output), 0).lastActing());
         return false;
     }
 
