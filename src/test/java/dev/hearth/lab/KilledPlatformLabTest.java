@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledPlatformLabTest {
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
     private static final int KILLS = 30;
-    /** From its first act on, in milliseconds; a fourth of it on average. */
-    private static final int LONGEST = 16_000;
+    /** From its first act on, in milliseconds; a fourth of it on average. With half of it, the kills are used up before Traefik and Argo CD. */
+    private static final int LONGEST = 30_000;
 
     @TempDir
     private Path folder;
