@@ -16,7 +16,9 @@ final class Binary {
             sheets = all.filter(file -> file.toString().endsWith(".css")).toList();
         }
         for (Path sheet : sheets) {
-            Stylesheet.convertToBinary(sheet.toFile(), Path.of(sheet.toString().replaceFirst("css$", "bss")).toFile());
+            Stylesheet.convertToBinary(
+                    sheet.toFile(),
+                    Path.of(sheet.toString().replaceFirst("css$", "bss")).toFile());
             Files.delete(sheet);
         }
     }

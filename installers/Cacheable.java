@@ -22,8 +22,9 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * Copies a folder's jars as the AOT cache takes them. A signature keeps a jar's classes out: its files and the digests in the manifest go. So does
- * an age of more than Java 6, before which classes had no stack maps (JVMS 4.10): such classes are written anew with them.
+ * Copies a folder's jars as the AOT cache takes them. A signature keeps a jar's classes out: its files and the digests
+ * in the manifest go. So does an age of more than Java 6, before which classes had no stack maps (JVMS 4.10): such
+ * classes are written anew with them.
  */
 final class Cacheable {
     private static final int FIRST_WITH_MAPS = ClassFile.JAVA_6_VERSION;
@@ -47,15 +48,20 @@ final class Cacheable {
     }
 
     private static void copy(JarFile from, Path target) throws IOException {
-        ClassFile files = ClassFile.of(StackMapsOption.GENERATE_STACK_MAPS, ClassHierarchyResolverOption.of(
-                ClassHierarchyResolver.ofResourceParsing((ClassDesc type) -> resource(from, type)).orElse(ClassHierarchyResolver.defaultResolver())));
+        ClassFile files = ClassFile.of(
+                StackMapsOption.GENERATE_STACK_MAPS,
+                ClassHierarchyResolverOption.of(
+                        ClassHierarchyResolver.ofResourceParsing((ClassDesc type) -> resource(from, type))
+                                .orElse(ClassHierarchyResolver.defaultResolver())));
         try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(target))) {
             Manifest manifest = from.getManifest();
             manifest.getEntries().clear();
             try (JarOutputStream jar = new JarOutputStream(out)) {
                 put(jar, from.getJarEntry(JarFile.MANIFEST_NAME));
                 manifest.write(jar);
-                for (JarEntry entry : from.stream().filter(some -> !ofSignature(some) && !some.getName().equals(JarFile.MANIFEST_NAME)).toList()) {
+                for (JarEntry entry : from.stream()
+                        .filter(some -> !ofSignature(some) && !some.getName().equals(JarFile.MANIFEST_NAME))
+                        .toList()) {
                     put(jar, entry);
                     jar.write(old(from, entry) ? renewed(files, read(from, entry)) : read(from, entry));
                 }
@@ -77,7 +83,8 @@ final class Cacheable {
                 builder.with(element);
             }
         };
-        return files.transformClass(files.parse(old), version.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)));
+        return files.transformClass(
+                files.parse(old), version.andThen(ClassTransform.transformingMethodBodies(CodeTransform.ACCEPT_ALL)));
     }
 
     private static boolean old(JarFile jar, JarEntry entry) {
@@ -93,7 +100,8 @@ final class Cacheable {
     }
 
     private static InputStream resource(JarFile jar, ClassDesc type) {
-        JarEntry entry = jar.getJarEntry(type.descriptorString().substring(1, type.descriptorString().length() - 1) + ".class");
+        JarEntry entry = jar.getJarEntry(
+                type.descriptorString().substring(1, type.descriptorString().length() - 1) + ".class");
         try {
             return entry == null ? null : new ByteArrayInputStream(read(jar, entry));
         } catch (IOException e) {

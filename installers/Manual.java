@@ -10,17 +10,33 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Writes the man page and bash's completion from the commands themselves: {@code java -cp 'jars/*' Manual.java FOLDER VERSION}. */
+/**
+ * Writes the man page and bash's completion from the commands themselves: {@code java -cp 'jars/*' Manual.java FOLDER
+ * VERSION}.
+ */
 final class Manual {
     private Manual() {}
 
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[0]);
-        CommandLine commands = new CommandLine(new HearthCommand(() -> { throw new IllegalStateException(); }, () -> { throw new IllegalStateException(); }, opening -> 0));
+        CommandLine commands = new CommandLine(new HearthCommand(
+                () -> {
+                    throw new IllegalStateException();
+                },
+                () -> {
+                    throw new IllegalStateException();
+                },
+                opening -> 0));
         commands.getCommandSpec().name("hearth");
-        Files.writeString(folder.resolve("hearth.bash"), AutoComplete.bash("hearth", commands).replaceFirst("^#!.*\n", ""));
-        StringBuilder page = new StringBuilder(".TH HEARTH 1 \"\" \"Hearth " + arguments[1] + "\" \"User Commands\"\n.SH NAME\nhearth \\- turns a few Linux machines at home into a k3s HA cluster\n.SH SYNOPSIS\n");
-        page.append(".B hearth\n[\\fIFILE\\fR]\n.br\n.B hearth\n\\fICOMMAND\\fR ...\n.SH DESCRIPTION\n").append(text(commands.getCommandSpec().usageMessage().description())).append('\n');
+        Files.writeString(
+                folder.resolve("hearth.bash"),
+                AutoComplete.bash("hearth", commands).replaceFirst("^#!.*\n", ""));
+        StringBuilder page = new StringBuilder(
+                ".TH HEARTH 1 \"\" \"Hearth " + arguments[1]
+                        + "\" \"User Commands\"\n.SH NAME\nhearth \\- turns a few Linux machines at home into a k3s HA cluster\n.SH SYNOPSIS\n");
+        page.append(".B hearth\n[\\fIFILE\\fR]\n.br\n.B hearth\n\\fICOMMAND\\fR ...\n.SH DESCRIPTION\n")
+                .append(text(commands.getCommandSpec().usageMessage().description()))
+                .append('\n');
         page.append(".SH OPTIONS\n");
         arguments(commands.getCommandSpec(), page);
         page.append(".SH COMMANDS\n");
@@ -80,13 +96,21 @@ final class Manual {
         spec.positionalParameters().forEach(each -> entry(each.paramLabel(), each, page));
         for (OptionSpec option : spec.options()) {
             if (!option.usageHelp() && !option.versionHelp()) {
-                entry(String.join(", ", List.of(option.names())) + (option.arity().max() > 0 ? " " + option.paramLabel() : ""), option, page);
+                entry(
+                        String.join(", ", List.of(option.names()))
+                                + (option.arity().max() > 0 ? " " + option.paramLabel() : ""),
+                        option,
+                        page);
             }
         }
     }
 
     private static void entry(String name, ArgSpec argument, StringBuilder page) {
-        page.append(".TP\n\\fB").append(text(name)).append("\\fR\n").append(text(argument.description())).append("\n");
+        page.append(".TP\n\\fB")
+                .append(text(name))
+                .append("\\fR\n")
+                .append(text(argument.description()))
+                .append("\n");
     }
 
     /** A dot or an apostrophe at the start of a line is a request of roff's, a backslash begins one. */

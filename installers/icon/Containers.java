@@ -7,7 +7,10 @@ import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Puts the PNG icons into one .ico (Windows, since Vista) and one .icns (macOS, since 10.7): both hold PNG files as they are. */
+/**
+ * Puts the PNG icons into one .ico (Windows, since Vista) and one .icns (macOS, since 10.7): both hold PNG files as
+ * they are.
+ */
 final class Containers {
     private static final int[] ICO = {16, 32, 48, 256};
     /** Types of Apple's icns container with the pixels that each has. */
@@ -32,7 +35,14 @@ final class Containers {
         for (int size : ICO) {
             byte[] png = png(size);
             // 0 stands for 256
-            head.put((byte) size).put((byte) size).put((byte) 0).put((byte) 0).putShort((short) 1).putShort((short) 32).putInt(png.length).putInt(offset + pictures.size());
+            head.put((byte) size)
+                    .put((byte) size)
+                    .put((byte) 0)
+                    .put((byte) 0)
+                    .putShort((short) 1)
+                    .putShort((short) 32)
+                    .putInt(png.length)
+                    .putInt(offset + pictures.size());
             pictures.writeBytes(png);
         }
         ByteArrayOutputStream all = new ByteArrayOutputStream();

@@ -34,8 +34,11 @@ class CitedFactsTest {
         }
         Set<String> cited;
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
-            cited = sources.filter(Files::isRegularFile).map(CitedFactsTest::text).flatMap(text -> CITED.matcher(text).results())
-                    .map((MatchResult found) -> found.group(1)).collect(Collectors.toCollection(TreeSet::new));
+            cited = sources.filter(Files::isRegularFile)
+                    .map(CitedFactsTest::text)
+                    .flatMap(text -> CITED.matcher(text).results())
+                    .map((MatchResult found) -> found.group(1))
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
         assertTrue(cited.size() > 10, cited::toString);
         cited.removeAll(there);

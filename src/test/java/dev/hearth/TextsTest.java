@@ -35,7 +35,8 @@ class TextsTest {
     private static final Path BUNDLES = Path.of("resources/dev/hearth/texts");
     /** {@code texts.get("key"}, {@code text("key"} and the why of an edge; a key that ends with a dot is a prefix. */
     private static final List<Pattern> USES = List.of(
-            Pattern.compile("\\b(?:texts|Texts)(?:\\(\\))?\\s*\\.get\\(\\s*\"([a-zA-Z][a-zA-Z0-9.-]*[a-zA-Z0-9])\"\\s*[,)]"),
+            Pattern.compile(
+                    "\\b(?:texts|Texts)(?:\\(\\))?\\s*\\.get\\(\\s*\"([a-zA-Z][a-zA-Z0-9.-]*[a-zA-Z0-9])\"\\s*[,)]"),
             Pattern.compile("\\btext\\(\\s*\"([a-z][a-zA-Z0-9-]*(?:\\.[a-zA-Z0-9-]+)+)\"\\s*[,)]"),
             Pattern.compile("\\bEdge\\.(?:hard|guidance)\\([^;]*?\"(edge\\.[a-z0-9.-]+)\""));
 
@@ -109,19 +110,25 @@ class TextsTest {
                 translated.add(file.getFileName().toString());
                 Properties english = properties(Path.of(file.toString().replace("_" + language + ".", ".")));
                 Properties other = properties(file);
-                english.stringPropertyNames().stream().filter(key -> !other.containsKey(key)).forEach(key -> wrong.add(language + " lacks " + key));
+                english.stringPropertyNames().stream()
+                        .filter(key -> !other.containsKey(key))
+                        .forEach(key -> wrong.add(language + " lacks " + key));
                 for (String key : other.stringPropertyNames()) {
                     String text = other.getProperty(key);
                     if (!english.containsKey(key)) {
                         wrong.add(language + " alone has " + key);
-                    } else if (text.isBlank() || !places(text).equals(places(english.getProperty(key))) || mnemonic(text) != mnemonic(english.getProperty(key))) {
+                    } else if (text.isBlank()
+                            || !places(text).equals(places(english.getProperty(key)))
+                            || mnemonic(text) != mnemonic(english.getProperty(key))) {
                         wrong.add(language + " " + key + ": " + text);
                     }
                 }
             }
         }
         assertEquals(List.of(), wrong);
-        assertEquals(Set.of("evidence_de.properties", "problems_de.properties", "steps_de.properties", "ui_de.properties"), translated);
+        assertEquals(
+                Set.of("evidence_de.properties", "problems_de.properties", "steps_de.properties", "ui_de.properties"),
+                translated);
     }
 
     @Test

@@ -14,8 +14,9 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom Hearth trusts in TLS: the authorities that Java brings, and further ones. Those are this computer's, where people add the one of their home or
- * company; for a host that the cluster speaks to as well they are the plan's, because the cluster knows no others.
+ * Whom Hearth trusts in TLS: the authorities that Java brings, and further ones. Those are this computer's, where
+ * people add the one of their home or company; for a host that the cluster speaks to as well they are the plan's,
+ * because the cluster knows no others.
  */
 public final class Authorities {
     private static @Nullable X509TrustManager here;
@@ -32,7 +33,8 @@ public final class Authorities {
 
     /** Who names javax.net.ssl.trustStore means that alone. */
     static X509TrustManager keptAt(List<String> places) {
-        return javasAnd(System.getProperty("javax.net.ssl.trustStore") == null ? SystemCertificates.all(places) : List.of());
+        return javasAnd(
+                System.getProperty("javax.net.ssl.trustStore") == null ? SystemCertificates.all(places) : List.of());
     }
 
     public static SSLContext context() {
@@ -54,7 +56,9 @@ public final class Authorities {
         try {
             KeyStore all = KeyStore.getInstance(KeyStore.getDefaultType());
             all.load(null, null);
-            for (X509Certificate one : Stream.concat(Stream.of(judge(null).getAcceptedIssuers()), more.stream()).distinct().toList()) {
+            for (X509Certificate one : Stream.concat(Stream.of(judge(null).getAcceptedIssuers()), more.stream())
+                    .distinct()
+                    .toList()) {
                 all.setCertificateEntry(String.valueOf(all.size()), one);
             }
             return judge(all);

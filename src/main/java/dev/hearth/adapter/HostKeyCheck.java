@@ -10,15 +10,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the key that a machine shows in one handshake, and remembers it. Strict: where any key is pinned, another one is a
- * changed one, also when it is of another type; otherwise a stranger would only have to offer a type that is not pinned yet.
+ * Judges the key that a machine shows in one handshake, and remembers it. Strict: where any key is pinned, another one
+ * is a changed one, also when it is of another type; otherwise a stranger would only have to offer a type that is not
+ * pinned yet.
  */
 public final class HostKeyCheck implements HostKeyRepository {
     private final List<PublicKey> pinned;
     private final boolean asking;
     private volatile @Nullable PublicKey shown;
 
-    /** @param asking whether nobody will log in: then jsch is told to turn back after the key exchange, whatever is shown */
+    /**
+     * @param asking whether nobody will log in: then jsch is told to turn back after the key exchange, whatever is
+     *     shown
+     */
     public HostKeyCheck(List<PublicKey> pinned, boolean asking) {
         this.pinned = List.copyOf(pinned);
         this.asking = asking;

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Hearth's own known_hosts, in OpenSSH's format (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT") with plain names. It is read afresh
- * each time, so that what another Hearth or an editor did counts; lines that are not ours to change stay as they are.
+ * Hearth's own known_hosts, in OpenSSH's format (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT") with plain names. It is read
+ * afresh each time, so that what another Hearth or an editor did counts; lines that are not ours to change stay as they
+ * are.
  */
 public final class KnownHosts {
     private final Path file;
@@ -86,12 +87,19 @@ public final class KnownHosts {
     }
 
     private void replace(List<String> lines) throws IOException {
-        AtomicFile.replace(file, lines.stream().map(line -> line + "\n").collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8));
+        AtomicFile.replace(
+                file,
+                lines.stream()
+                        .map(line -> line + "\n")
+                        .collect(Collectors.joining())
+                        .getBytes(StandardCharsets.UTF_8));
     }
 
     private ProblemException unusable(IOException e) {
         return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                        .detail(e.toString()),
+                e);
     }
 
     /** A line: names, and the key behind them. A comment or a marked line has no names. */
@@ -107,7 +115,11 @@ public final class KnownHosts {
         }
 
         String without(String name) {
-            return line(String.join(",", names.stream().filter(other -> !other.equals(name)).toList()), key);
+            return line(
+                    String.join(
+                            ",",
+                            names.stream().filter(other -> !other.equals(name)).toList()),
+                    key);
         }
     }
 }

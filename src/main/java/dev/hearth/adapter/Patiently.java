@@ -11,7 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Calls blocking network functions with one limit for all of a call, whatever limits of their own end earlier, and lets go at once when interrupted.
+ * Calls blocking network functions with one limit for all of a call, whatever limits of their own end earlier, and lets
+ * go at once when interrupted.
  */
 public final class Patiently {
     /** On a busy machine a JVM's first TLS handshake computes for two seconds; that is no silence of the other side. */
@@ -19,7 +20,10 @@ public final class Patiently {
 
     private Patiently() {}
 
-    /** In a virtual thread, where an interrupt also closes the socket. Throws SocketTimeoutException when the time is up. */
+    /**
+     * In a virtual thread, where an interrupt also closes the socket. Throws SocketTimeoutException when the time is
+     * up.
+     */
     public static <T> T call(Duration limit, Callable<T> call) throws IOException, InterruptedException {
         FutureTask<T> task = new FutureTask<>(call);
         Thread.ofVirtual().name("network").start(task);

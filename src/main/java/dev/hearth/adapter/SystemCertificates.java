@@ -18,9 +18,18 @@ import java.util.List;
 
 /** The authorities that the system keeps for all of its programs. */
 final class SystemCertificates {
-    /** Java's names for those of macOS, the user's and the system's, and of Windows; then the files of Debian and Arch, Fedora, openSUSE, Alpine. */
-    static final List<String> PLACES = List.of("KeychainStore", "KeychainStore-ROOT", "Windows-ROOT", "/etc/ssl/certs/ca-certificates.crt",
-            "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/ca-bundle.pem", "/etc/ssl/cert.pem");
+    /**
+     * Java's names for those of macOS, the user's and the system's, and of Windows; then the files of Debian and Arch,
+     * Fedora, openSUSE, Alpine.
+     */
+    static final List<String> PLACES = List.of(
+            "KeychainStore",
+            "KeychainStore-ROOT",
+            "Windows-ROOT",
+            "/etc/ssl/certs/ca-certificates.crt",
+            "/etc/pki/tls/certs/ca-bundle.crt",
+            "/etc/ssl/ca-bundle.pem",
+            "/etc/ssl/cert.pem");
 
     private SystemCertificates() {}
 
@@ -48,13 +57,17 @@ final class SystemCertificates {
         return all;
     }
 
-    /** @param pem certificates one after the other, and whatever stands in between; those of a kind that Java does not know are left out */
+    /**
+     * @param pem certificates one after the other, and whatever stands in between; those of a kind that Java does not
+     *     know are left out
+     */
     static List<X509Certificate> read(String pem) {
         List<X509Certificate> read = new ArrayList<>();
         ByteArrayInputStream rest = new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
         while (rest.available() > 0) {
             try {
-                read.add((X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(rest));
+                read.add((X509Certificate)
+                        CertificateFactory.getInstance("X.509").generateCertificate(rest));
             } catch (CertificateException e) {
                 // the next one may be whole
             }

@@ -31,21 +31,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The baton of a real cluster: a lock on every server that answers, taken in the plan's order, so that of two Hearths one waits.
- * A server that does not answer has none until it does: what is wrong with it, its own steps say.
+ * The baton of a real cluster: a lock on every server that answers, taken in the plan's order, so that of two Hearths
+ * one waits. A server that does not answer has none until it does: what is wrong with it, its own steps say.
  */
 final class ClusterLock implements Baton, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterLock.class);
     private static final long BEAT_SECONDS = 15;
     /**
-     * So long a sign of life counts. Others wait longer before they take over ({@link LockedBy#STALE}), and so do beats that a dead server delays.
+     * So long a sign of life counts. Others wait longer before they take over ({@link LockedBy#STALE}), and so do beats
+     * that a dead server delays.
      */
     private static final Duration FRESH = Duration.ofSeconds(40);
     /** A computer that woke up has no network for a moment. */
     private static final Duration WAKING = Duration.ofSeconds(60);
+
     private static final long PAUSE_SECONDS = 1;
     /** Who finds another server locked by this run lets go of the first within it. */
     private static final long RIVAL_SECONDS = 3;
+
     private final List<NodeSpec> servers;
     private final RemoteHosts hosts;
     private final String path;
@@ -58,6 +61,7 @@ final class ClusterLock implements Baton, AutoCloseable {
     private final Map<NodeShell, String> held = new ConcurrentHashMap<>();
     /** Servers that did not answer when they were to be locked. */
     private final Set<NodeSpec> open = ConcurrentHashMap.newKeySet();
+
     private final CountDownLatch closed = new CountDownLatch(1);
     private final CountDownLatch freed = new CountDownLatch(1);
     private boolean taken;
@@ -71,7 +75,13 @@ final class ClusterLock implements Baton, AutoCloseable {
      * @param orphan whether nobody stands behind a lock any more
      * @param clock goes on while the computer sleeps
      */
-    ClusterLock(List<NodeSpec> servers, RemoteHosts hosts, String path, Supplier<RunLock> mine, Predicate<LockedBy> orphan, InstantSource clock) {
+    ClusterLock(
+            List<NodeSpec> servers,
+            RemoteHosts hosts,
+            String path,
+            Supplier<RunLock> mine,
+            Predicate<LockedBy> orphan,
+            InstantSource clock) {
         this.servers = servers;
         this.hosts = hosts;
         this.path = path;
@@ -106,14 +116,18 @@ final class ClusterLock implements Baton, AutoCloseable {
         return !now.isBefore(confirmed) && now.isBefore(confirmed.plus(FRESH));
     }
 
-    /** After a sleep, which no thread notices by itself. Nothing is changed on the word of servers that cannot be asked. */
+    /**
+     * After a sleep, which no thread notices by itself. Nothing is changed on the word of servers that cannot be asked.
+     */
     private void confirm() throws ProblemException, InterruptedException {
         beating.lockInterruptibly();
         try {
             Instant begun = clock.instant();
             while (refused == null && !fresh()) {
                 Optional<ProblemException> silence = beat();
-                if (silence.isPresent() && (begun.plus(WAKING).isBefore(clock.instant()) || closed.await(PAUSE_SECONDS, TimeUnit.SECONDS))) {
+                if (silence.isPresent()
+                        && (begun.plus(WAKING).isBefore(clock.instant())
+                                || closed.await(PAUSE_SECONDS, TimeUnit.SECONDS))) {
                     throw silence.get();
                 }
             }
@@ -154,7 +168,8 @@ final class ClusterLock implements Baton, AutoCloseable {
         try {
             NodeShell shell = shell(server);
             // An answer that was lost left this run's own.
-            Optional<LockedBy> other = shell.takeLock(path, mine.get()).filter(some -> !some.lock().id().equals(mine.get().id()));
+            Optional<LockedBy> other = shell.takeLock(path, mine.get())
+                    .filter(some -> !some.lock().id().equals(mine.get().id()));
             if (other.isPresent() && orphan.test(other.get())) {
                 LOG.info("{} is locked by a run of this computer that is gone", server.name());
                 shell.freeLock(path, other.get().lock().id());
@@ -181,9 +196,19 @@ final class ClusterLock implements Baton, AutoCloseable {
     }
 
     private Problem refusal(NodeSpec server, LockedBy other) {
-        return Problem.blocking(other.stale() ? ProblemCode.CLUSTER_LOCK_STALE : ProblemCode.CLUSTER_BUSY,
-                Map.of("host", server.name(), "owner", other.lock().owner(), "since", other.lock().since().toString(),
-                        "seconds", String.valueOf(other.quiet().toSeconds()), "path", path));
+        return Problem.blocking(
+                other.stale() ? ProblemCode.CLUSTER_LOCK_STALE : ProblemCode.CLUSTER_BUSY,
+                Map.of(
+                        "host",
+                        server.name(),
+                        "owner",
+                        other.lock().owner(),
+                        "since",
+                        other.lock().since().toString(),
+                        "seconds",
+                        String.valueOf(other.quiet().toSeconds()),
+                        "path",
+                        path));
     }
 
     private void live() {
@@ -211,7 +236,9 @@ final class ClusterLock implements Baton, AutoCloseable {
             for (NodeShell shell : all) {
                 try {
                     if (!shell.keepLock(path, mine.get().id()) && !restarted(shell)) {
-                        refused = Problem.blocking(ProblemCode.CLUSTER_TAKEN_OVER, Map.of("host", shell.host().access().host()));
+                        refused = Problem.blocking(
+                                ProblemCode.CLUSTER_TAKEN_OVER,
+                                Map.of("host", shell.host().access().host()));
                         held.remove(shell);
                     }
                 } catch (ProblemException e) {
@@ -229,7 +256,9 @@ final class ClusterLock implements Baton, AutoCloseable {
         }
     }
 
-    /** A server that was restarted has lost its lock and nobody took it: it is taken again, unless somebody was faster. */
+    /**
+     * A server that was restarted has lost its lock and nobody took it: it is taken again, unless somebody was faster.
+     */
     private boolean restarted(NodeShell shell) throws ProblemException, InterruptedException {
         String before = held.get(shell);
         if (before == null) {
@@ -245,7 +274,10 @@ final class ClusterLock implements Baton, AutoCloseable {
         return again;
     }
 
-    /** Frees what a Hearth that is not heard of any more left. One that is alive keeps all, though it were heard of on one server alone. */
+    /**
+     * Frees what a Hearth that is not heard of any more left. One that is alive keeps all, though it were heard of on
+     * one server alone.
+     */
     void takeOver() throws ProblemException, InterruptedException {
         Map<NodeSpec, LockedBy> left = new LinkedHashMap<>();
         for (NodeSpec server : servers) {
@@ -278,10 +310,17 @@ final class ClusterLock implements Baton, AutoCloseable {
         return closed.getCount() == 0;
     }
 
-    /** Waits until all servers are free again that this run had, but no longer than that: one that is away answers late or never. */
+    /**
+     * Waits until all servers are free again that this run had, but no longer than that: one that is away answers late
+     * or never.
+     */
     void awaitFree(Duration most) throws InterruptedException {
         if (!held.isEmpty() && !freed.await(most.toMillis(), TimeUnit.MILLISECONDS)) {
-            LOG.info("locks were left on {}", held.keySet().stream().map(shell -> shell.host().access().host()).toList());
+            LOG.info(
+                    "locks were left on {}",
+                    held.keySet().stream()
+                            .map(shell -> shell.host().access().host())
+                            .toList());
         }
     }
 
@@ -294,7 +333,9 @@ final class ClusterLock implements Baton, AutoCloseable {
 
     /** Side by side: a server that is away keeps no other one locked. */
     private void free() {
-        List<Thread> all = held.keySet().stream().map(shell -> Thread.ofVirtual().name("unlock").start(() -> free(shell))).toList();
+        List<Thread> all = held.keySet().stream()
+                .map(shell -> Thread.ofVirtual().name("unlock").start(() -> free(shell)))
+                .toList();
         try {
             for (Thread one : all) {
                 one.join();

@@ -31,7 +31,11 @@ record CommandCheck(Supplier<? extends Workbench> practice) {
     private void run(int expected, String... words) {
         StringWriter said = new StringWriter();
         PrintWriter out = new PrintWriter(said, true);
-        int code = new HearthCommand(practice, practice, opening -> ExitCodes.OK).line(words).setOut(out).setErr(out).execute(words);
+        int code = new HearthCommand(practice, practice, opening -> ExitCodes.OK)
+                .line(words)
+                .setOut(out)
+                .setErr(out)
+                .execute(words);
         if (code != expected) {
             throw new IllegalStateException(words[0] + " ended with " + code + ": " + said);
         }

@@ -38,7 +38,11 @@ public final class CommandLine {
     public static int run(String... arguments) {
         Path home = Path.of(System.getProperty("user.home"));
         Folders folders = Folders.ofThisUser();
-        Faults faults = new Faults(folders.state().resolve("faults"), home, InstantSource.system(), fault -> Terminal.ofThisProcess(arguments).problem(fault));
+        Faults faults = new Faults(
+                folders.state().resolve("faults"),
+                home,
+                InstantSource.system(),
+                fault -> Terminal.ofThisProcess(arguments).problem(fault));
         Thread.setDefaultUncaughtExceptionHandler(faults);
         try {
             return new CommandLine(faults, new OwnPreferences(folders)).begin(arguments);
@@ -53,10 +57,12 @@ public final class CommandLine {
             return window();
         }
         HearthCommand command = new HearthCommand(this::home, this::practice, this::open);
-        return command.line(arguments).setExecutionExceptionHandler((thrown, line, parsed) -> {
-            faults.uncaughtException(Thread.currentThread(), thrown);
-            return line.getCommandSpec().exitCodeOnExecutionException();
-        }).execute(arguments);
+        return command.line(arguments)
+                .setExecutionExceptionHandler((thrown, line, parsed) -> {
+                    faults.uncaughtException(Thread.currentThread(), thrown);
+                    return line.getCommandSpec().exitCodeOnExecutionException();
+                })
+                .execute(arguments);
     }
 
     private Workbench home() {

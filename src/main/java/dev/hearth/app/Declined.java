@@ -34,6 +34,9 @@ record Declined(Path file) {
     }
 
     private ProblemException unwritable(IOException cause) {
-        return new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(cause.toString()), cause);
+        return new ProblemException(
+                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                        .detail(cause.toString()),
+                cause);
     }
 }

@@ -13,7 +13,9 @@ record DesktopTraces(Workbench bench, String cluster) implements Traces {
     @Override
     public List<String> left() throws ProblemException {
         List<String> left = new ArrayList<>();
-        if (bench.clusters().list().stream().anyMatch(saved -> saved.name().equals(cluster) && saved.builtAt().isPresent())) {
+        if (bench.clusters().list().stream()
+                .anyMatch(
+                        saved -> saved.name().equals(cluster) && saved.builtAt().isPresent())) {
             left.add("built");
         }
         if (kubeconfig()) {

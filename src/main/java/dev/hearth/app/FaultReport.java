@@ -6,7 +6,9 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
 
-/** What is written down of a fault of Hearth itself, for whoever mends it. {@link Faults} masks it before it is written. */
+/**
+ * What is written down of a fault of Hearth itself, for whoever mends it. {@link Faults} masks it before it is written.
+ */
 final class FaultReport {
     private FaultReport() {}
 
@@ -22,7 +24,16 @@ final class FaultReport {
                 system: %s %s, %s
                 thread: %s
 
-                %s""".formatted(code, now, HearthRelease.version(), System.getProperty("java.version"), System.getProperty("java.vendor"),
-                System.getProperty("os.name"), System.getProperty("os.version"), System.getProperty("os.arch"), thread, stack);
+                %s""".formatted(
+                        code,
+                        now,
+                        HearthRelease.version(),
+                        System.getProperty("java.version"),
+                        System.getProperty("java.vendor"),
+                        System.getProperty("os.name"),
+                        System.getProperty("os.version"),
+                        System.getProperty("os.arch"),
+                        thread,
+                        stack);
     }
 }

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Faults of Hearth itself, on whatever thread: each is written down once, without secrets, in a file of this computer, and told to
- * whoever shows it. The same fault again says nothing new, so that one in every frame is one.
+ * Faults of Hearth itself, on whatever thread: each is written down once, without secrets, in a file of this computer,
+ * and told to whoever shows it. The same fault again says nothing new, so that one in every frame is one.
  */
 final class Faults implements Thread.UncaughtExceptionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Faults.class);
@@ -70,13 +70,20 @@ final class Faults implements Thread.UncaughtExceptionHandler {
 
     private Problem note(String thread, Throwable thrown) {
         String code = StackCode.of(thrown);
-        String said = Optional.ofNullable(thrown.getMessage()).flatMap(message -> message.lines().findFirst()).map(line -> ": " + line).orElse("");
+        String said = Optional.ofNullable(thrown.getMessage())
+                .flatMap(message -> message.lines().findFirst())
+                .map(line -> ": " + line)
+                .orElse("");
         String found = masked(thrown.getClass().getSimpleName() + said);
         Path file = folder.resolve(PREFIX + code + ".txt");
         try {
-            AtomicFile.replace(file, masked(FaultReport.of(thrown, thread, code, clock.instant())).getBytes(StandardCharsets.UTF_8));
+            AtomicFile.replace(
+                    file,
+                    masked(FaultReport.of(thrown, thread, code, clock.instant()))
+                            .getBytes(StandardCharsets.UTF_8));
             sweep();
-            return Problem.blocking(ProblemCode.HEARTH_FAULT, Map.of("fault", code, "found", found, "path", file.toString()));
+            return Problem.blocking(
+                    ProblemCode.HEARTH_FAULT, Map.of("fault", code, "found", found, "path", file.toString()));
         } catch (IOException e) {
             LOG.warn("no report of {} was saved: {}", code, e.toString());
             return Problem.blocking(ProblemCode.HEARTH_FAULT, Map.of("fault", code, "found", found, "code", "unsaved"))
@@ -94,8 +101,13 @@ final class Faults implements Thread.UncaughtExceptionHandler {
 
     private void sweep() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            List<Path> old = files.filter(file -> String.valueOf(file.getFileName()).startsWith(PREFIX))
-                    .sorted(Comparator.comparingLong((Path file) -> file.toFile().lastModified()).reversed()).skip(KEPT).toList();
+            List<Path> old = files.filter(
+                            file -> String.valueOf(file.getFileName()).startsWith(PREFIX))
+                    .sorted(Comparator.comparingLong(
+                                    (Path file) -> file.toFile().lastModified())
+                            .reversed())
+                    .skip(KEPT)
+                    .toList();
             for (Path file : old) {
                 Files.deleteIfExists(file);
             }

@@ -90,7 +90,8 @@ public final class HomeWorkbench implements Workbench {
         this.known = KnownSumsFile.keptIn(folders.state().resolve("known-sums"));
         this.apis = new Fabric8Apis(known);
         this.clusters = new FolderClusterStore(folders.clusters());
-        this.hosts = new LaterHosts(new Later<>(() -> new JschHosts(secrets, folders.config().resolve("known_hosts"))));
+        this.hosts = new LaterHosts(
+                new Later<>(() -> new JschHosts(secrets, folders.config().resolve("known_hosts"))));
         this.once = new OnceHosts(hosts);
         this.git = new Later<>(() -> remotes((target, folder) -> recipes().deployKey(target, folder)));
         this.kubeconfigs = new FileKubeconfigs(environment, home);
@@ -209,7 +210,8 @@ public final class HomeWorkbench implements Workbench {
 
     @Override
     public GitRemotes git(ClusterSpec spec) {
-        return (target, folder) -> remotes((wanted, any) -> recipes().deployKey(wanted, spec)).open(target, folder);
+        return (target, folder) ->
+                remotes((wanted, any) -> recipes().deployKey(wanted, spec)).open(target, folder);
     }
 
     private GitRemotes remotes(DeployKeys made) {
@@ -217,8 +219,12 @@ public final class HomeWorkbench implements Workbench {
     }
 
     @Override
-    public Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen) throws ProblemException, InterruptedException {
-        return apis.open(spec.addresses().vip().toString(), OwnKubeconfig.of(spec, recipes().ports(spec), clock().instant())).watchNodes(seen);
+    public Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen)
+            throws ProblemException, InterruptedException {
+        return apis.open(
+                        spec.addresses().vip().toString(),
+                        OwnKubeconfig.of(spec, recipes().ports(spec), clock().instant()))
+                .watchNodes(seen);
     }
 
     @Override
@@ -250,16 +256,25 @@ public final class HomeWorkbench implements Workbench {
     }
 
     @Override
-    public Running start(Prepared prepared, Event.Mode mode, Consumer<Entry> listener, Consumer<LogLine> log) throws ProblemException {
-        Consumer<StepLog> lines = line -> log.accept(LogLine.said(line.at(), line.step(), line.text(), prepared.plan()));
+    public Running start(Prepared prepared, Event.Mode mode, Consumer<Entry> listener, Consumer<LogLine> log)
+            throws ProblemException {
+        Consumer<StepLog> lines =
+                line -> log.accept(LogLine.said(line.at(), line.step(), line.text(), prepared.plan()));
         if (mode == Event.Mode.DRY_RUN) {
-            return new PlainRun(new Engine(Clock.system(), Limits.usual()).start(prepared.plan(), mode, new MemoryJournal(), once.look().andThen(listener), lines));
+            return new PlainRun(new Engine(Clock.system(), Limits.usual())
+                    .start(
+                            prepared.plan(),
+                            mode,
+                            new MemoryJournal(),
+                            once.look().andThen(listener),
+                            lines));
         }
         String name = prepared.spec().name();
         ClusterLock lock = runs.lock(prepared.spec(), hosts);
         FileJournal journal = FileJournal.open(journal(name));
         OnceHosts.Look look = once.look();
-        RunHandle run = new Engine(Clock.system(), Limits.usual(), look.until(lock)).start(prepared.plan(), mode, journal, look.andThen(listener), lines);
+        RunHandle run = new Engine(Clock.system(), Limits.usual(), look.until(lock))
+                .start(prepared.plan(), mode, journal, look.andThen(listener), lines);
         return new JournaledRun(run, journal, lock, at -> {
             if (prepared.builds()) {
                 clusters.built(name, at);

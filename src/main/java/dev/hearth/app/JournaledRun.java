@@ -10,7 +10,10 @@ import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A run whose events are kept in the cluster's folder. When it ends, whoever waits or not, journal and lock are closed and the date noted. */
+/**
+ * A run whose events are kept in the cluster's folder. When it ends, whoever waits or not, journal and lock are closed
+ * and the date noted.
+ */
 final class JournaledRun implements Workbench.Running {
     private static final Logger LOG = LoggerFactory.getLogger(JournaledRun.class);
     private final RunHandle run;
@@ -40,8 +43,10 @@ final class JournaledRun implements Workbench.Running {
     }
 
     private static void note(RunHandle run, FileJournal journal, ClusterLock lock, Ready ready) {
-        // The journal first: until it is closed no other run begins, and a lock takes long to free on a server that is away.
-        try (lock; journal) {
+        // The journal first: until it is closed no other run begins, and a lock takes long to free on a server that is
+        // away.
+        try (lock;
+                journal) {
             if (run.await() == Event.Outcome.READY) {
                 ready.at(Instant.now());
             }

@@ -5,7 +5,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Made when it is first asked for, once: a library is loaded with the adapter that uses it, and nobody waits for it before the window. */
+/**
+ * Made when it is first asked for, once: a library is loaded with the adapter that uses it, and nobody waits for it
+ * before the window.
+ */
 final class Later<T> implements Supplier<T> {
     private final Supplier<? extends T> maker;
     private @Nullable T made;

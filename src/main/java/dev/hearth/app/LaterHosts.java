@@ -10,7 +10,10 @@ import dev.hearth.port.RemoteHosts;
 import java.util.List;
 import java.util.Optional;
 
-/** Machines that nobody has spoken to yet: pages hold on to them from the beginning, and SSH is loaded at the first word. */
+/**
+ * Machines that nobody has spoken to yet: pages hold on to them from the beginning, and SSH is loaded at the first
+ * word.
+ */
 record LaterHosts(Later<RemoteHosts> later) implements RemoteHosts {
     @Override
     public RemoteHost connect(SshAccess access) throws ProblemException, InterruptedException {

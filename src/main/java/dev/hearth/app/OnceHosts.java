@@ -27,8 +27,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Machines that are asked the same question once in a look: half of what its steps want to know of a node, another has asked already. Every
- * run begins as a look; from its first act to its end every question of this Hearth goes to the machine.
+ * Machines that are asked the same question once in a look: half of what its steps want to know of a node, another has
+ * asked already. Every run begins as a look; from its first act to its end every question of this Hearth goes to the
+ * machine.
  */
 final class OnceHosts implements RemoteHosts {
     /** For a look that waits for something to change. */
@@ -75,7 +76,8 @@ final class OnceHosts implements RemoteHosts {
         }
 
         @Override
-        public void upload(Path source, String target, String mode, String sha256, Transfer transfer) throws ProblemException, InterruptedException {
+        public void upload(Path source, String target, String mode, String sha256, Transfer transfer)
+                throws ProblemException, InterruptedException {
             host.upload(source, target, mode, sha256, transfer);
         }
     }
@@ -84,7 +86,10 @@ final class OnceHosts implements RemoteHosts {
         this.hosts = hosts;
     }
 
-    /** A run begins. Neither what was answered before counts, nor is it kept afterwards: a kubeconfig and tokens are among it. */
+    /**
+     * A run begins. Neither what was answered before counts, nor is it kept afterwards: a kubeconfig and tokens are
+     * among it.
+     */
     Look look() {
         looks.incrementAndGet();
         forget();
@@ -152,7 +157,8 @@ final class OnceHosts implements RemoteHosts {
     }
 
     /** @param soon asked with it; but for what somebody asks just now */
-    private CommandResult ask(RemoteHost host, RemoteCommand command, List<RemoteCommand> soon) throws ProblemException, InterruptedException {
+    private CommandResult ask(RemoteHost host, RemoteCommand command, List<RemoteCommand> soon)
+            throws ProblemException, InterruptedException {
         List<RemoteCommand> questions = new ArrayList<>(List.of(command));
         List<Answer> held = new ArrayList<>();
         try {

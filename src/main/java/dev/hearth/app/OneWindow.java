@@ -19,13 +19,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * One window a person: a second start shows the first, with the plan file that it was given. They meet at a socket in a folder that is the
- * person's alone. What goes wrong with that keeps no window from opening.
+ * One window a person: a second start shows the first, with the plan file that it was given. They meet at a socket in a
+ * folder that is the person's alone. What goes wrong with that keeps no window from opening.
  */
 final class OneWindow implements AutoCloseable {
     private static final String SHOWN = "shown";
     /** Bytes in a socket's name, the shortest limit there is (104 on macOS, 108 on Linux; unix(7)). */
     private static final int LONGEST = 100;
+
     private static final int PATIENCE_SECONDS = 3;
 
     private final Path socket;
@@ -39,8 +40,11 @@ final class OneWindow implements AutoCloseable {
     /** Whether a window that was there before has taken over. One that hangs is not waited for. */
     static boolean shownBefore(Path socket, Optional<Path> plan) {
         return Files.exists(socket)
-                && CompletableFuture.supplyAsync(() -> asked(socket, plan), task -> Thread.ofVirtual().start(task))
-                        .completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+                && CompletableFuture.supplyAsync(
+                                () -> asked(socket, plan),
+                                task -> Thread.ofVirtual().start(task))
+                        .completeOnTimeout(false, PATIENCE_SECONDS, TimeUnit.SECONDS)
+                        .join();
     }
 
     private static boolean asked(Path socket, Optional<Path> plan) {
@@ -105,7 +109,10 @@ final class OneWindow implements AutoCloseable {
                 Writer out = Channels.newWriter(channel, StandardCharsets.UTF_8)) {
             String asked = in.readLine();
             if (asked != null) {
-                out.write(visit.test(asked.isEmpty() ? Optional.empty() : Optional.of(Path.of(asked))) ? SHOWN + "\n" : "busy\n");
+                out.write(
+                        visit.test(asked.isEmpty() ? Optional.empty() : Optional.of(Path.of(asked)))
+                                ? SHOWN + "\n"
+                                : "busy\n");
             }
         } catch (IOException e) {
             // Who came has gone.

@@ -11,7 +11,9 @@ import java.net.ProxySelector;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** The user's preferences, and what they mean for this process: its language, its proxy, and where clusters are kept. */
+/**
+ * The user's preferences, and what they mean for this process: its language, its proxy, and where clusters are kept.
+ */
 final class OwnPreferences implements PreferencesStore {
     private final PreferencesFile file;
     private final Proxies proxies = new Proxies(ProxySelector.getDefault(), System.getenv());

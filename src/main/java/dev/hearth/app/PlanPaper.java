@@ -23,12 +23,21 @@ record PlanPaper(Workbench bench, Optional<Path> file, String cluster) implement
     @Override
     public boolean names(String node) throws ProblemException {
         Optional<ClusterDraft> kept = kept();
-        return (file.isPresent() && named(bench.planFiles().read(file.get()).draft(), node)) || (kept.isPresent() && named(kept.get(), node));
+        return (file.isPresent() && named(bench.planFiles().read(file.get()).draft(), node))
+                || (kept.isPresent() && named(kept.get(), node));
     }
 
     @Override
     public boolean strike(String node) throws ProblemException {
-        boolean whole = file.isEmpty() || bench.planFiles().writeNodes(file.get(), bench.planFiles().read(file.get()).draft().without(node).nodes());
+        boolean whole = file.isEmpty()
+                || bench.planFiles()
+                        .writeNodes(
+                                file.get(),
+                                bench.planFiles()
+                                        .read(file.get())
+                                        .draft()
+                                        .without(node)
+                                        .nodes());
         Optional<ClusterDraft> kept = kept();
         if (kept.isPresent()) {
             bench.clusters().save(kept.get().without(node));

@@ -88,7 +88,9 @@ public final class PracticeWorkbench implements Workbench {
     public static PracticeWorkbench begin(Clock clock) {
         try {
             Path folder = Files.createTempDirectory("hearth-practice");
-            Releases releases = new ArtifactCache(folder.resolve("cache"), FirstSeen.forgetful(), KnownSums.inMemory(), Clock.system()).releases(Sources.upstream());
+            Releases releases = new ArtifactCache(
+                            folder.resolve("cache"), FirstSeen.forgetful(), KnownSums.inMemory(), Clock.system())
+                    .releases(Sources.upstream());
             return new PracticeWorkbench(folder, releases, clock);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -172,7 +174,9 @@ public final class PracticeWorkbench implements Workbench {
 
     @Override
     public List<Mishap> mishaps() {
-        return Arrays.stream(Fault.values()).<Mishap>map(fault -> new PracticeMishap(homelab, fault)).toList();
+        return Arrays.stream(Fault.values())
+                .<Mishap>map(fault -> new PracticeMishap(homelab, fault))
+                .toList();
     }
 
     @Override
@@ -226,8 +230,13 @@ public final class PracticeWorkbench implements Workbench {
     }
 
     @Override
-    public Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen) throws ProblemException, InterruptedException {
-        Watching watch = homelab.apis().open(spec.addresses().vip().toString(), OwnKubeconfig.of(spec, recipes().ports(spec), clock().instant())).watchNodes(seen);
+    public Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen)
+            throws ProblemException, InterruptedException {
+        Watching watch = homelab.apis()
+                .open(
+                        spec.addresses().vip().toString(),
+                        OwnKubeconfig.of(spec, recipes().ports(spec), clock().instant()))
+                .watchNodes(seen);
         watches.add(watch);
         return watch;
     }
@@ -262,20 +271,35 @@ public final class PracticeWorkbench implements Workbench {
             return run(prepared, mode, new MemoryJournal(), listener, log);
         }
         String name = prepared.spec().name();
-        return run(prepared, mode, journals.computeIfAbsent(name, any -> new MemoryJournal()), entry -> {
-            if (entry.event() instanceof Event.RunEnded ended && ended.outcome() == Event.Outcome.READY) {
-                if (prepared.builds()) {
-                    homelab.built(name, entry.at());
-                }
-                prepared.settles().ifPresent(homelab::settle);
-            }
-            listener.accept(entry);
-        }, log);
+        return run(
+                prepared,
+                mode,
+                journals.computeIfAbsent(name, any -> new MemoryJournal()),
+                entry -> {
+                    if (entry.event() instanceof Event.RunEnded ended && ended.outcome() == Event.Outcome.READY) {
+                        if (prepared.builds()) {
+                            homelab.built(name, entry.at());
+                        }
+                        prepared.settles().ifPresent(homelab::settle);
+                    }
+                    listener.accept(entry);
+                },
+                log);
     }
 
-    private Running run(Prepared prepared, Event.Mode mode, MemoryJournal journal, Consumer<Entry> listener, Consumer<LogLine> log) {
-        return new PlainRun(new Engine(homelab.clock(), Limits.usual()).start(prepared.plan(), mode, journal, listener,
-                line -> log.accept(LogLine.said(line.at(), line.step(), line.text(), prepared.plan()))));
+    private Running run(
+            Prepared prepared,
+            Event.Mode mode,
+            MemoryJournal journal,
+            Consumer<Entry> listener,
+            Consumer<LogLine> log) {
+        return new PlainRun(new Engine(homelab.clock(), Limits.usual())
+                .start(
+                        prepared.plan(),
+                        mode,
+                        journal,
+                        listener,
+                        line -> log.accept(LogLine.said(line.at(), line.step(), line.text(), prepared.plan()))));
     }
 
     @Override

@@ -49,10 +49,13 @@ import java.util.Set;
 
 /** The recipes for a cluster that stands, on a workbench, real or played. */
 record RecipeOperations(Recipes recipes) implements Operations {
-    private static final DateTimeFormatter SECOND = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter SECOND =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     @Override
-    public Workbench.Prepared remove(ClusterSpec spec, NodeSpec leaving, Concessions concessions, Optional<Path> planFile) throws ProblemException, InterruptedException {
+    public Workbench.Prepared remove(
+            ClusterSpec spec, NodeSpec leaving, Concessions concessions, Optional<Path> planFile)
+            throws ProblemException, InterruptedException {
         SameCluster.require(spec, recipes.ports(spec));
         Removal removal = new Removal(leaving, concessions, new PlanPaper(recipes.bench(), planFile, spec.name()));
         return prepared(spec, Errand.REMOVAL, RemovalRecipe.remove(spec, removal, recipes.ports(spec)));
@@ -60,14 +63,18 @@ record RecipeOperations(Recipes recipes) implements Operations {
 
     @Override
     public List<LocalVolume> volumes(ClusterSpec spec, NodeSpec leaving) throws ProblemException, InterruptedException {
-        return RemovalRecipe.volumes(spec, leaving, recipes.ports(spec), recipes.bench().clock().instant());
+        return RemovalRecipe.volumes(
+                spec, leaving, recipes.ports(spec), recipes.bench().clock().instant());
     }
 
     @Override
     public Workbench.Prepared uninstall(ClusterSpec spec) throws ProblemException, InterruptedException {
         SameCluster.require(spec, recipes.ports(spec));
         untouched(spec);
-        return prepared(spec, Errand.UNINSTALL, RemovalRecipe.uninstall(spec, new DesktopTraces(recipes.bench(), spec.name()), recipes.ports(spec)));
+        return prepared(
+                spec,
+                Errand.UNINSTALL,
+                RemovalRecipe.uninstall(spec, new DesktopTraces(recipes.bench(), spec.name()), recipes.ports(spec)));
     }
 
     @Override
@@ -77,8 +84,12 @@ record RecipeOperations(Recipes recipes) implements Operations {
     }
 
     @Override
-    public Workbench.Prepared checkKit(ClusterSpec spec, Path kit, SecretRef passphrase) throws ProblemException, InterruptedException {
-        return prepared(spec, Errand.KIT_CHECK, RecoverySteps.check(spec, kit, passphrase, recipes.ports(spec), recipes.safe(spec)));
+    public Workbench.Prepared checkKit(ClusterSpec spec, Path kit, SecretRef passphrase)
+            throws ProblemException, InterruptedException {
+        return prepared(
+                spec,
+                Errand.KIT_CHECK,
+                RecoverySteps.check(spec, kit, passphrase, recipes.ports(spec), recipes.safe(spec)));
     }
 
     @Override
@@ -95,7 +106,13 @@ record RecipeOperations(Recipes recipes) implements Operations {
         }
         SameCluster.require(spec, recipes.ports(spec));
         Outside outside = recipes.outside(spec);
-        return recipes.repair(spec, new Outside(outside.rehearsals(), outside.git(), outside.safe().withNewKey())).as(Errand.SEALING_KEY);
+        return recipes.repair(
+                        spec,
+                        new Outside(
+                                outside.rehearsals(),
+                                outside.git(),
+                                outside.safe().withNewKey()))
+                .as(Errand.SEALING_KEY);
     }
 
     @Override
@@ -104,7 +121,8 @@ record RecipeOperations(Recipes recipes) implements Operations {
     }
 
     @Override
-    public Supplies supplies(ClusterSpec spec, Releases releases, List<Download> files) throws ProblemException, InterruptedException {
+    public Supplies supplies(ClusterSpec spec, Releases releases, List<Download> files)
+            throws ProblemException, InterruptedException {
         return SuppliesLook.of(spec, releases, files, recipes.ports(spec));
     }
 
@@ -142,22 +160,31 @@ record RecipeOperations(Recipes recipes) implements Operations {
     @Override
     public Adoption adopt(ClusterDraft start) throws ProblemException, InterruptedException {
         Releases releases = recipes.bench().artifacts(start.name().strip()).releases(Sources.upstream());
-        return AdoptionLook.of(start, ClusterDrafts.door(start), releases.k3s(), recipes.bench().hosts(), recipes.apis());
+        return AdoptionLook.of(
+                start,
+                ClusterDrafts.door(start),
+                releases.k3s(),
+                recipes.bench().hosts(),
+                recipes.apis());
     }
 
     @Override
     public List<ClusterDraft.Node> servers(Path kubeconfig) throws ProblemException, InterruptedException {
-        return new KubeconfigDoors(recipes.apis(), recipes.bench().network()).in(kubeconfig.toString(), recipes.bench().kubeconfigs().load(kubeconfig));
+        return new KubeconfigDoors(recipes.apis(), recipes.bench().network())
+                .in(kubeconfig.toString(), recipes.bench().kubeconfigs().load(kubeconfig));
     }
 
     @Override
     public List<MoreCopies> copies(ClusterSpec spec) throws ProblemException, InterruptedException {
         Set<String> declined = declined(spec).all();
-        return ThirdCopies.look(spec, recipes.outside(spec)).stream().filter(copies -> !declined.contains(copies.what().id())).toList();
+        return ThirdCopies.look(spec, recipes.outside(spec)).stream()
+                .filter(copies -> !declined.contains(copies.what().id()))
+                .toList();
     }
 
     @Override
-    public Optional<String> pushCopies(ClusterSpec spec, MoreCopies.What what) throws ProblemException, InterruptedException {
+    public Optional<String> pushCopies(ClusterSpec spec, MoreCopies.What what)
+            throws ProblemException, InterruptedException {
         return ThirdCopies.push(spec, what, recipes.outside(spec));
     }
 
@@ -177,25 +204,39 @@ record RecipeOperations(Recipes recipes) implements Operations {
 
     @Override
     public String authority(ClusterSpec spec) throws ProblemException, InterruptedException {
-        return AuthorityLook.of(spec, recipes.ports(spec), recipes.bench().clock().instant());
+        return AuthorityLook.of(
+                spec, recipes.ports(spec), recipes.bench().clock().instant());
     }
 
     @Override
     public Health works(ClusterSpec spec) throws ProblemException, InterruptedException {
-        return HealthLook.alone(spec, recipes.ports(spec), recipes.bench().clock().instant());
+        return HealthLook.alone(
+                spec, recipes.ports(spec), recipes.bench().clock().instant());
     }
 
     @Override
-    public List<Preflight.Finding> newcomer(ClusterSpec grown, NodeSpec node) throws ProblemException, InterruptedException {
-        return NewcomerLook.of(grown, node, recipes.releases(grown).k3s(), recipes.ports(grown), recipes.bench().clock().instant());
+    public List<Preflight.Finding> newcomer(ClusterSpec grown, NodeSpec node)
+            throws ProblemException, InterruptedException {
+        return NewcomerLook.of(
+                grown,
+                node,
+                recipes.releases(grown).k3s(),
+                recipes.ports(grown),
+                recipes.bench().clock().instant());
     }
 
     @Override
     public Workbench.Prepared grow(ClusterSpec grown) throws ProblemException, InterruptedException {
         Outside outside = recipes.outside(grown);
-        Outside asked = grown.platform() == null ? outside
-                : new Outside(outside.rehearsals(), ShutRemotes.asked(outside.git(), grown.platform().git(), outside.safe().folder()),
-                outside.safe());
+        Outside asked = grown.platform() == null
+                ? outside
+                : new Outside(
+                        outside.rehearsals(),
+                        ShutRemotes.asked(
+                                outside.git(),
+                                grown.platform().git(),
+                                outside.safe().folder()),
+                        outside.safe());
         return recipes.prepared(grown, asked).as(Errand.GROWTH);
     }
 
@@ -207,7 +248,10 @@ record RecipeOperations(Recipes recipes) implements Operations {
         }
     }
 
-    private Workbench.Prepared prepared(ClusterSpec spec, Errand errand, Plan plan) throws ProblemException, InterruptedException {
-        return new Workbench.Prepared(spec, recipes.bench().artifacts(spec.name()).releases(Sources.upstream()), plan).as(errand);
+    private Workbench.Prepared prepared(ClusterSpec spec, Errand errand, Plan plan)
+            throws ProblemException, InterruptedException {
+        return new Workbench.Prepared(
+                        spec, recipes.bench().artifacts(spec.name()).releases(Sources.upstream()), plan)
+                .as(errand);
     }
 }

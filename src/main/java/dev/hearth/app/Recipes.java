@@ -70,24 +70,36 @@ record Recipes(Workbench bench, RemoteHosts hosts, ClusterApis apis, KnownSums k
         Releases releases = releases(spec);
         Workbench.Prepared nothing = prepared(spec, releases, Plan.of(List.of(), true), Errand.UPGRADE);
         Upgrade upgrade = nothing.upgrade();
-        return nothing.with(UpgradeRecipe.plan(spec, upgrade.k3s(running(spec)), !upgrade.components().isEmpty(), ports(spec)));
+        return nothing.with(UpgradeRecipe.plan(
+                spec, upgrade.k3s(running(spec)), !upgrade.components().isEmpty(), ports(spec)));
     }
 
     /** The versions of k3s in the cluster, each once; empty when it does not say. */
     Set<String> running(ClusterSpec spec) throws InterruptedException {
         try {
-            return apis.open(spec.addresses().vip().toString(), OwnKubeconfig.of(spec, ports(spec), bench.clock().instant())).nodes().stream()
-                    .map(NodeStatus::kubeletVersion).collect(Collectors.toSet());
+            return apis
+                    .open(
+                            spec.addresses().vip().toString(),
+                            OwnKubeconfig.of(spec, ports(spec), bench.clock().instant()))
+                    .nodes()
+                    .stream()
+                    .map(NodeStatus::kubeletVersion)
+                    .collect(Collectors.toSet());
         } catch (ProblemException e) {
             return Set.of();
         }
     }
 
-    private Workbench.Prepared prepared(ClusterSpec spec, Releases releases, Plan plan, Errand errand) throws ProblemException, InterruptedException {
-        return new Workbench.Prepared(spec, releases, bench.artifacts(spec.name()).newest(spec.sources(), releases), plan, errand);
+    private Workbench.Prepared prepared(ClusterSpec spec, Releases releases, Plan plan, Errand errand)
+            throws ProblemException, InterruptedException {
+        return new Workbench.Prepared(
+                spec, releases, bench.artifacts(spec.name()).newest(spec.sources(), releases), plan, errand);
     }
 
-    /** As {@link #releases}, but what is built where no server has the cluster any more begins with what this Hearth brings. */
+    /**
+     * As {@link #releases}, but what is built where no server has the cluster any more begins with what this Hearth
+     * brings.
+     */
     private Releases beginning(ClusterSpec spec) throws ProblemException, InterruptedException {
         Releases own = releases(spec);
         Releases newest = bench.artifacts(spec.name()).newest(spec.sources(), own);
@@ -128,7 +140,11 @@ record Recipes(Workbench bench, RemoteHosts hosts, ClusterApis apis, KnownSums k
                 return text.why(why);
             }
         };
-        String head = Head.of(spec, releases, HearthRelease.version(), LocalDate.ofInstant(bench.clock().instant(), ZoneId.systemDefault()));
+        String head = Head.of(
+                spec,
+                releases,
+                HearthRelease.version(),
+                LocalDate.ofInstant(bench.clock().instant(), ZoneId.systemDefault()));
         return BootstrapRecipe.script(spec, releases, ports(spec), outside(spec), head, words);
     }
 
@@ -138,7 +154,9 @@ record Recipes(Workbench bench, RemoteHosts hosts, ClusterApis apis, KnownSums k
             if (bench.clusters().folder(saved.name()).equals(folder)) {
                 ClusterDraft draft = bench.clusters().load(saved.name());
                 // The machines alone: what stands on the cluster may be about to change.
-                ClusterSpec spec = bench.check(draft.withPlatform(draft.platform().withScope("control-plane"))).spec();
+                ClusterSpec spec = bench.check(
+                                draft.withPlatform(draft.platform().withScope("control-plane")))
+                        .spec();
                 return spec == null ? Optional.empty() : deployKey(target, spec);
             }
         }
@@ -146,7 +164,8 @@ record Recipes(Workbench bench, RemoteHosts hosts, ClusterApis apis, KnownSums k
     }
 
     /**
-     * The key that the computer which built the cluster has made: Argo CD reads the repository with it, and so the cluster has it.
+     * The key that the computer which built the cluster has made: Argo CD reads the repository with it, and so the
+     * cluster has it.
      *
      * @throws ProblemException when k3s runs, and Hearth cannot ask it
      */
@@ -163,13 +182,19 @@ record Recipes(Workbench bench, RemoteHosts hosts, ClusterApis apis, KnownSums k
             }
             throw e;
         }
-        return apis.open(spec.addresses().vip().toString(), kubeconfig).objects().get(ArgoCd.repository(target.url(), Map.of()).secret())
-                .flatMap(found -> found.text("data", "sshPrivateKey")).map(text -> Secret.of(Base64.getMimeDecoder().decode(text)));
+        return apis.open(spec.addresses().vip().toString(), kubeconfig)
+                .objects()
+                .get(ArgoCd.repository(target.url(), Map.of()).secret())
+                .flatMap(found -> found.text("data", "sshPrivateKey"))
+                .map(text -> Secret.of(Base64.getMimeDecoder().decode(text)));
     }
 
     /** Whether k3s runs anywhere: a new cluster's machines say no at once, and nobody is asked for what opens them. */
     private boolean answers(ClusterSpec spec) throws InterruptedException {
-        for (Ipv4 address : Stream.concat(Stream.of(spec.addresses().vip()), spec.servers().stream().map(NodeSpec::address)).toList()) {
+        for (Ipv4 address : Stream.concat(
+                        Stream.of(spec.addresses().vip()),
+                        spec.servers().stream().map(NodeSpec::address))
+                .toList()) {
             if (bench.network().tcp(address, API, KNOCK).state() == Network.Reach.State.OPEN) {
                 return true;
             }
@@ -182,10 +207,21 @@ record Recipes(Workbench bench, RemoteHosts hosts, ClusterApis apis, KnownSums k
     }
 
     Ports ports(ClusterSpec spec) throws ProblemException {
-        return new Ports(hosts, apis, bench.artifacts(spec.name()), bench.network(), bench.kubeconfigs(), bench.kubeconfig(spec.name()));
+        return new Ports(
+                hosts,
+                apis,
+                bench.artifacts(spec.name()),
+                bench.network(),
+                bench.kubeconfigs(),
+                bench.kubeconfig(spec.name()));
     }
 
     Safe safe(ClusterSpec spec) throws ProblemException {
-        return new Safe(bench.kits(), bench.secrets(), bench.clusters().folder(spec.name()), known, bench.practice() ? SealingKey.PLAYED_BITS : SealingKey.BITS);
+        return new Safe(
+                bench.kits(),
+                bench.secrets(),
+                bench.clusters().folder(spec.name()),
+                known,
+                bench.practice() ? SealingKey.PLAYED_BITS : SealingKey.BITS);
     }
 }

@@ -40,13 +40,18 @@ final class RunLocks {
     ClusterLock lock(ClusterSpec spec, RemoteHosts hosts) throws ProblemException {
         String desk = DeskId.in(config);
         String id = UUID.randomUUID().toString();
-        Later<RunLock> mine = new Later<>(() -> new RunLock(id, owner.get(), desk, ProcessHandle.current().pid(), Instant.now()));
-        ClusterLock made = new ClusterLock(spec.servers(), hosts, RunLock.PATH, mine, other -> orphan(other, mine.get()), InstantSource.system());
+        Later<RunLock> mine = new Later<>(
+                () -> new RunLock(id, owner.get(), desk, ProcessHandle.current().pid(), Instant.now()));
+        ClusterLock made = new ClusterLock(
+                spec.servers(), hosts, RunLock.PATH, mine, other -> orphan(other, mine.get()), InstantSource.system());
         locks.put(id, made);
         return made;
     }
 
-    /** Waits a while until servers are free again whose run has only just ended: afterwards nobody can reach them any more. */
+    /**
+     * Waits a while until servers are free again whose run has only just ended: afterwards nobody can reach them any
+     * more.
+     */
     void awaitFree() {
         try {
             for (ClusterLock lock : locks.values()) {
@@ -58,8 +63,9 @@ final class RunLocks {
     }
 
     /**
-     * A lock of this computer whose process is gone, or is this one and knows nothing of it. The owner counts too: settings that were copied
-     * or that follow a person carry the same id to another computer, whose processes nobody sees here.
+     * A lock of this computer whose process is gone, or is this one and knows nothing of it. The owner counts too:
+     * settings that were copied or that follow a person carry the same id to another computer, whose processes nobody
+     * sees here.
      */
     private boolean orphan(LockedBy other, RunLock mine) {
         RunLock lock = other.lock();
@@ -67,13 +73,16 @@ final class RunLocks {
             return false;
         }
         locks.values().removeIf(ClusterLock::closed);
-        return lock.process() == ProcessHandle.current().pid() ? !locks.containsKey(lock.id())
-                : ProcessHandle.of(lock.process()).filter(process -> !other.stale() || !began(process).isAfter(lock.since())).isEmpty();
+        return lock.process() == ProcessHandle.current().pid()
+                ? !locks.containsKey(lock.id())
+                : ProcessHandle.of(lock.process())
+                        .filter(process -> !other.stale() || !began(process).isAfter(lock.since()))
+                        .isEmpty();
     }
 
     /**
-     * After a restart of the computer, another program may have the number. Linux tells this by the date of today's clock, so it alone does not
-     * count.
+     * After a restart of the computer, another program may have the number. Linux tells this by the date of today's
+     * clock, so it alone does not count.
      */
     private static Instant began(ProcessHandle process) {
         return process.info().startInstant().orElse(Instant.MIN);
@@ -81,7 +90,8 @@ final class RunLocks {
 
     private static String owner() {
         try {
-            return System.getProperty("user.name") + "@" + InetAddress.getLocalHost().getHostName();
+            return System.getProperty("user.name") + "@"
+                    + InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException e) {
             return System.getProperty("user.name");
         }

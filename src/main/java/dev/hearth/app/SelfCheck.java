@@ -36,8 +36,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Uses every part of an installation once: texts, fonts, a window that is drawn off-screen, every page, a bootstrap on the
- * practice homelab, and commands. It reads nothing of the user's and leaves nothing behind.
+ * Uses every part of an installation once: texts, fonts, a window that is drawn off-screen, every page, a bootstrap on
+ * the practice homelab, and commands. It reads nothing of the user's and leaves nothing behind.
  */
 final class SelfCheck {
     private static final String PLATFORM = "glass.platform";
@@ -63,7 +63,9 @@ final class SelfCheck {
                 System.setProperty(PLATFORM, "Headless");
                 System.setProperty("prism.order", "sw");
             }
-            HearthApplication.open(new Benches(), opened -> Thread.ofPlatform().name("self-check").start(() -> check.inspect(opened)));
+            HearthApplication.open(
+                    new Benches(),
+                    opened -> Thread.ofPlatform().name("self-check").start(() -> check.inspect(opened)));
         } else {
             check.commands();
         }
@@ -112,7 +114,8 @@ final class SelfCheck {
 
     private static String pages(Map<PageId, Duration> drawn) {
         Map.Entry<PageId, Duration> slowest = Collections.max(drawn.entrySet(), Map.Entry.comparingByValue());
-        return drawn.size() + " pages, " + slowest.getKey().id() + " " + slowest.getValue().toMillis() + " ms";
+        return drawn.size() + " pages, " + slowest.getKey().id() + " "
+                + slowest.getValue().toMillis() + " ms";
     }
 
     private static String practice(Inspection inspection) throws InterruptedException, ProblemException {
@@ -127,13 +130,18 @@ final class SelfCheck {
         return ended.plan().size() + " steps, " + drawn;
     }
 
-    /** What is only needed with real machines, so that the AOT cache has it too (installers/build). To ask for its methods links a class. */
+    /**
+     * What is only needed with real machines, so that the AOT cache has it too (installers/build). To ask for its
+     * methods links a class.
+     */
     private static String classes(Path names) throws IOException {
         List<String> gone = new ArrayList<>();
         int methods = 0;
         for (String name : Files.readAllLines(names)) {
             try {
-                methods += Class.forName(name, false, SelfCheck.class.getClassLoader()).getDeclaredMethods().length;
+                methods += Class.forName(name, false, SelfCheck.class.getClassLoader())
+                        .getDeclaredMethods()
+                        .length;
             } catch (ClassNotFoundException e) {
                 gone.add(name);
             } catch (NoClassDefFoundError e) {
@@ -150,12 +158,20 @@ final class SelfCheck {
             return "not told by this system";
         }
         try (Stream<String> lines = Files.lines(status)) {
-            return lines.filter(line -> line.startsWith("VmRSS:")).findFirst().orElse("?").replaceAll("\\s+", " ");
+            return lines.filter(line -> line.startsWith("VmRSS:"))
+                    .findFirst()
+                    .orElse("?")
+                    .replaceAll("\\s+", " ");
         }
     }
 
     private static List<Problem> problems(RunState ended) {
-        return Stream.concat(ended.problem().stream(), IntStream.range(0, ended.plan().size()).mapToObj(ended::step).flatMap(step -> step.problem().stream())).toList();
+        return Stream.concat(
+                        ended.problem().stream(),
+                        IntStream.range(0, ended.plan().size())
+                                .mapToObj(ended::step)
+                                .flatMap(step -> step.problem().stream()))
+                .toList();
     }
 
     private void part(String name, Part part) {
@@ -183,7 +199,9 @@ final class SelfCheck {
     /** Nobody is there to be asked whether the played machines' host keys are right. */
     private static void trust(PracticeWorkbench bench) {
         try {
-            for (NodeSpec node : Objects.requireNonNull(bench.check(bench.firstDraft()).spec()).nodes()) {
+            for (NodeSpec node : Objects.requireNonNull(
+                            bench.check(bench.firstDraft()).spec())
+                    .nodes()) {
                 bench.hosts().pin(node.access(), bench.hosts().hostKey(node.access()));
             }
         } catch (ProblemException e) {

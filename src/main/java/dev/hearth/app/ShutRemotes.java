@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Repositories that could not be read a moment ago. Every step hears that at once: a look waits for a host that is silent, and takes it for one
- * that an earlier step brings up.
+ * Repositories that could not be read a moment ago. Every step hears that at once: a look waits for a host that is
+ * silent, and takes it for one that an earlier step brings up.
  */
 record ShutRemotes(GitRemotes remotes, Problem problem) implements GitRemotes {
     /** The same repositories; shut when this one cannot be read. */
@@ -49,7 +49,8 @@ record ShutRemotes(GitRemotes remotes, Problem problem) implements GitRemotes {
         }
 
         @Override
-        public String commit(String branch, Map<String, String> put, List<String> remove, String message) throws ProblemException {
+        public String commit(String branch, Map<String, String> put, List<String> remove, String message)
+                throws ProblemException {
             throw problem.asException();
         }
 

@@ -21,8 +21,11 @@ final class CaaRecords {
         List<String> plain = issuers("issue", records);
         List<String> wild = issuers("issuewild", records);
         boolean allowed = admits(plain, authority) && admits(wild.isEmpty() ? plain : wild, authority);
-        return allowed ? Optional.empty() : Optional.of(Problem.blocking(ProblemCode.DNS_CAA_FORBIDS,
-                Map.of("domain", domain, "authority", authority, "found", String.join(", ", records))));
+        return allowed
+                ? Optional.empty()
+                : Optional.of(Problem.blocking(
+                        ProblemCode.DNS_CAA_FORBIDS,
+                        Map.of("domain", domain, "authority", authority, "found", String.join(", ", records))));
     }
 
     /** Without a record everybody may; {@code ";"} names nobody. */
@@ -31,8 +34,11 @@ final class CaaRecords {
     }
 
     private static List<String> issuers(String tag, List<String> records) {
-        return records.stream().map(RECORD::matcher).filter(Matcher::matches)
+        return records.stream()
+                .map(RECORD::matcher)
+                .filter(Matcher::matches)
                 .filter(record -> record.group(1).equalsIgnoreCase(tag))
-                .map(record -> record.group(2).replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT)).toList();
+                .map(record -> record.group(2).replaceFirst(";.*", "").strip().toLowerCase(Locale.ROOT))
+                .toList();
     }
 }

@@ -4,8 +4,8 @@ package dev.hearth.diagnosis;
 import java.time.Duration;
 
 /**
- * A node's clock against the desktop's. It was read at some moment between question and answer: mostly at once, but seconds later where sudo waits for
- * a name server, or the machine is busy.
+ * A node's clock against the desktop's. It was read at some moment between question and answer: mostly at once, but
+ * seconds later where sudo waits for a name server, or the machine is busy.
  *
  * @param ahead if it was read at once; negative where it is behind
  * @param took from question to answer: it may be less ahead by as much

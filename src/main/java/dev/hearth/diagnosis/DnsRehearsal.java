@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 public final class DnsRehearsal implements DnsRehearsals {
     /** What rehearsals write begins with it, so that leftovers are known for ours, whoever's crash they are of. */
     static final String MARK = "hearth-rehearsal=";
+
     private static final SecureRandom RANDOM = new SecureRandom();
     private final DnsApis apis;
     private final NameServers servers;
@@ -62,7 +63,8 @@ public final class DnsRehearsal implements DnsRehearsals {
                 Instant begin = clock.instant();
                 api.addText(zone, rehearsal.name(), value);
                 List<Sight> sights = await(rehearsal, value, authoritative, begin, watcher);
-                rehearsed = new Rehearsed(zone, sights, leftovers, split(rehearsal, value).orElse(null), open(rehearsal, zone));
+                rehearsed = new Rehearsed(
+                        zone, sights, leftovers, split(rehearsal, value).orElse(null), open(rehearsal, zone));
             } catch (ProblemException | InterruptedException | RuntimeException e) {
                 // an interrupt is over once it is thrown, so removing is not interrupted by the same one
                 removeAfter(e, api, zone, rehearsal.name(), value);
@@ -73,7 +75,10 @@ public final class DnsRehearsal implements DnsRehearsals {
         }
     }
 
-    /** Whoever is asked about the domain: it may be delegated out of the account's zone, and then that zone is never looked at. */
+    /**
+     * Whoever is asked about the domain: it may be delegated out of the account's zone, and then that zone is never
+     * looked at.
+     */
     private List<NameServer> authoritative(String domain, DnsZone zone) throws ProblemException, InterruptedException {
         for (String at = domain; ; at = at.substring(at.indexOf('.') + 1)) {
             try {
@@ -88,7 +93,9 @@ public final class DnsRehearsal implements DnsRehearsals {
 
     private Optional<Problem> forbidden(Rehearsal rehearsal) throws ProblemException, InterruptedException {
         String authority = rehearsal.authority();
-        return authority == null ? Optional.empty() : CaaRecords.forbid(rehearsal.domain(), authority, servers.authorities(rehearsal.domain()));
+        return authority == null
+                ? Optional.empty()
+                : CaaRecords.forbid(rehearsal.domain(), authority, servers.authorities(rehearsal.domain()));
     }
 
     private static int sweep(DnsApi api, DnsZone zone, String name) throws ProblemException, InterruptedException {
@@ -102,20 +109,24 @@ public final class DnsRehearsal implements DnsRehearsals {
         return swept;
     }
 
-    private List<Sight> await(Rehearsal rehearsal, String value, List<NameServer> authoritative, Instant begin, Watcher watcher)
+    private List<Sight> await(
+            Rehearsal rehearsal, String value, List<NameServer> authoritative, Instant begin, Watcher watcher)
             throws ProblemException, InterruptedException {
-        List<Sight> sights = new ArrayList<>(authoritative.stream().map(server -> new Sight(server, null)).toList());
+        List<Sight> sights = new ArrayList<>(
+                authoritative.stream().map(server -> new Sight(server, null)).toList());
         String failure = "";
         while (true) {
             for (int i = 0; i < sights.size(); i++) {
                 NameServer server = sights.get(i).server();
                 try {
-                    if (!sights.get(i).seen() && servers.texts(server, rehearsal.name()).contains(value)) {
+                    if (!sights.get(i).seen()
+                            && servers.texts(server, rehearsal.name()).contains(value)) {
                         sights.set(i, new Sight(server, Duration.between(begin, clock.instant())));
                     }
                 } catch (ProblemException e) {
                     // one of several may be away; in the end it counts as one that did not show it
-                    failure = server.name() + ": " + e.problem().code().id() + " " + e.problem().detail();
+                    failure = server.name() + ": " + e.problem().code().id() + " "
+                            + e.problem().detail();
                 }
             }
             Duration after = Duration.between(begin, clock.instant());
@@ -124,16 +135,29 @@ public final class DnsRehearsal implements DnsRehearsals {
                 return sights;
             }
             if (after.compareTo(rehearsal.limit()) >= 0) {
-                throw Problem.blocking(ProblemCode.DNS_NOT_SEEN, Map.of(
-                        "name", rehearsal.name(), "seconds", Long.toString(after.toSeconds()),
-                        "servers", names(sights, false), "seen", names(sights, true))).detail(failure).asException();
+                throw Problem.blocking(
+                                ProblemCode.DNS_NOT_SEEN,
+                                Map.of(
+                                        "name",
+                                        rehearsal.name(),
+                                        "seconds",
+                                        Long.toString(after.toSeconds()),
+                                        "servers",
+                                        names(sights, false),
+                                        "seen",
+                                        names(sights, true)))
+                        .detail(failure)
+                        .asException();
             }
             pause.pass(rehearsal.every());
         }
     }
 
     private static String names(List<Sight> sights, boolean seen) {
-        String names = sights.stream().filter(sight -> sight.seen() == seen).map(sight -> sight.server().name()).collect(Collectors.joining(", "));
+        String names = sights.stream()
+                .filter(sight -> sight.seen() == seen)
+                .map(sight -> sight.server().name())
+                .collect(Collectors.joining(", "));
         return names.isEmpty() ? "-" : names;
     }
 

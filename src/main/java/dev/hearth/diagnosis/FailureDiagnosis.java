@@ -25,34 +25,55 @@ public final class FailureDiagnosis implements Diagnosis {
         if (failures.stream().allMatch(failure -> Suspects.of(failure).isEmpty())) {
             return failure -> List.of();
         }
-        List<Finding> wrong = preflight.inspect(spec).findings().stream().filter(FailureDiagnosis::wrong).toList();
+        List<Finding> wrong = preflight.inspect(spec).findings().stream()
+                .filter(FailureDiagnosis::wrong)
+                .toList();
         return failure -> causes(failure, wrong);
     }
 
-    /** A full disk of a node that works is only told, and may be behind it all the same; what is told and wants nothing else is not. */
+    /**
+     * A full disk of a node that works is only told, and may be behind it all the same; what is told and wants nothing
+     * else is not.
+     */
     private static boolean wrong(Finding finding) {
-        return finding.status() == Status.BLOCKING || finding.status() == Status.SHOULD_FIX
-                || (finding.problem() != null && !finding.problem().args().getOrDefault("required", "").isEmpty());
+        return finding.status() == Status.BLOCKING
+                || finding.status() == Status.SHOULD_FIX
+                || (finding.problem() != null
+                        && !finding.problem()
+                                .args()
+                                .getOrDefault("required", "")
+                                .isEmpty());
     }
 
     /**
-     * In the order of suspicion; of one check first what stops a build, then what was found where it failed. One that shows on many nodes is told
-     * once.
+     * In the order of suspicion; of one check first what stops a build, then what was found where it failed. One that
+     * shows on many nodes is told once.
      */
     static List<Finding> causes(Failure failure, List<Finding> wrong) {
         List<String> suspects = Suspects.of(failure);
         List<Finding> ranked = wrong.stream()
-                .filter(finding -> suspects.contains(finding.check()) && Suspects.concerns(finding.check(), finding.node(), failure.node()))
+                .filter(finding -> suspects.contains(finding.check())
+                        && Suspects.concerns(finding.check(), finding.node(), failure.node()))
                 .filter(finding -> !same(finding, failure))
                 .sorted(Comparator.comparingInt((Finding finding) -> suspects.indexOf(finding.check()))
-                        .thenComparing(finding -> finding.status() != Status.BLOCKING).thenComparing(finding -> !finding.node().equals(failure.node())))
+                        .thenComparing(finding -> finding.status() != Status.BLOCKING)
+                        .thenComparing(finding -> !finding.node().equals(failure.node())))
                 .toList();
-        return ranked.stream().filter(finding -> ranked.stream().filter(other -> other.check().equals(finding.check())).findFirst().filter(finding::equals).isPresent())
-                .limit(MOST).toList();
+        return ranked.stream()
+                .filter(finding -> ranked.stream()
+                        .filter(other -> other.check().equals(finding.check()))
+                        .findFirst()
+                        .filter(finding::equals)
+                        .isPresent())
+                .limit(MOST)
+                .toList();
     }
 
     /** What has failed is no cause of itself. */
     private static boolean same(Finding finding, Failure failure) {
-        return finding.problem() != null && finding.problem().code() == failure.problem().code() && finding.node().equals(failure.node()) && finding.offers().isEmpty();
+        return finding.problem() != null
+                && finding.problem().code() == failure.problem().code()
+                && finding.node().equals(failure.node())
+                && finding.offers().isEmpty();
     }
 }

@@ -9,7 +9,10 @@ import java.util.function.Function;
  * @param id as in the catalogue: {@code res.mem}; text key {@code check.<id>}
  */
 record NodeCheck(String id, Function<Subject, Outcome> look) {
-    /** One that only newcomers have to stand: a machine that works in this cluster already is told, and stops nobody who repairs it. */
+    /**
+     * One that only newcomers have to stand: a machine that works in this cluster already is told, and stops nobody who
+     * repairs it.
+     */
     static NodeCheck ofNewcomers(String id, Function<Subject, Outcome> look) {
         return new NodeCheck(id, node -> node.ours() ? look.apply(node).told() : look.apply(node));
     }

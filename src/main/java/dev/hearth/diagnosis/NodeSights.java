@@ -22,12 +22,17 @@ final class NodeSights {
 
     /** @param wanted which addresses are told of */
     static Occupancy of(NodeSpec node, NodeFacts facts, Predicate<Ipv4> wanted, Instant asked) {
-        List<Sighting> sightings = new ArrayList<>(facts.neighbours(asked).stream().filter(one -> wanted.test(one.address())).toList());
-        facts.macOf(node.address()).filter(mac -> wanted.test(node.address()))
+        List<Sighting> sightings = new ArrayList<>(facts.neighbours(asked).stream()
+                .filter(one -> wanted.test(one.address()))
+                .toList());
+        facts.macOf(node.address())
+                .filter(mac -> wanted.test(node.address()))
                 .ifPresent(mac -> sightings.add(new Sighting(node.address(), asked, new TreeSet<>(), mac, "")));
         SortedMap<String, Lease> leases = new TreeMap<>();
-        facts.addresses().stream().filter(own -> own.dynamic() && own.address().equals(node.address()))
+        facts.addresses().stream()
+                .filter(own -> own.dynamic() && own.address().equals(node.address()))
                 .forEach(own -> leases.put(node.name(), new Lease(own.address(), facts.leasedBy(own.address()))));
-        return Occupancy.of(sightings).with(new Occupancy(new TreeMap<>(), leases, new TreeMap<>(Map.of(node.name(), asked))));
+        return Occupancy.of(sightings)
+                .with(new Occupancy(new TreeMap<>(), leases, new TreeMap<>(Map.of(node.name(), asked))));
     }
 }

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param detail the problem's, as lines to copy
  * @param busy planned addresses that somebody has
  */
-record Outcome(Status status, String found, @Nullable ProblemCode code, String required, String detail, List<Ipv4> busy) {
+record Outcome(
+        Status status, String found, @Nullable ProblemCode code, String required, String detail, List<Ipv4> busy) {
     Outcome(Status status, String found, @Nullable ProblemCode code, String required) {
         this(status, found, code, required, "", List.of());
     }
@@ -39,7 +40,9 @@ record Outcome(Status status, String found, @Nullable ProblemCode code, String r
 
     /** @param owners who answers at planned addresses */
     static Outcome busy(ProblemCode code, Map<Ipv4, String> owners) {
-        String found = owners.entrySet().stream().map(owner -> owner.getKey() + " (" + owner.getValue() + ")").collect(Collectors.joining(", "));
+        String found = owners.entrySet().stream()
+                .map(owner -> owner.getKey() + " (" + owner.getValue() + ")")
+                .collect(Collectors.joining(", "));
         return new Outcome(Status.SHOULD_FIX, found, code, "-", "", List.copyOf(owners.keySet()));
     }
 
@@ -62,7 +65,14 @@ record Outcome(Status status, String found, @Nullable ProblemCode code, String r
     }
 
     Finding on(String check, String node) {
-        return new Finding(check, node, status, found, code == null ? null : problem(code, node).detail(detail), List.of(), busy);
+        return new Finding(
+                check,
+                node,
+                status,
+                found,
+                code == null ? null : problem(code, node).detail(detail),
+                List.of(),
+                busy);
     }
 
     private Problem problem(ProblemCode problem, String node) {

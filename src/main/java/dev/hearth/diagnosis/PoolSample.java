@@ -13,6 +13,8 @@ final class PoolSample {
     private PoolSample() {}
 
     static List<Ipv4> at(AddressRange pool) {
-        return LongStream.range(0, Math.min(MOST, pool.size())).mapToObj(pool.first()::plus).toList();
+        return LongStream.range(0, Math.min(MOST, pool.size()))
+                .mapToObj(pool.first()::plus)
+                .toList();
     }
 }

@@ -70,31 +70,48 @@ final class ResourceChecks {
                 .orElse(Outcome.notChecked());
     }
 
-    /** containerd's overlay snapshots and etcd's locks do not work on these; ZFS can hold the former since 2.2 (its release notes). */
+    /**
+     * containerd's overlay snapshots and etcd's locks do not work on these; ZFS can hold the former since 2.2 (its
+     * release notes).
+     */
     private static Outcome fileSystem(Subject node) {
         Optional<String> kind = diskWord(node, 2);
-        Optional<String> zfs = node.survey().one("res.zfs").filter(version -> kind.filter("zfs"::equals).isPresent() && !SystemChecks.atLeast(version, 2, 2));
+        Optional<String> zfs = node.survey()
+                .one("res.zfs")
+                .filter(version -> kind.filter("zfs"::equals).isPresent() && !SystemChecks.atLeast(version, 2, 2));
         if (zfs.isPresent()) {
             return Outcome.blocking(ProblemCode.PREFLIGHT_FILE_SYSTEM, "zfs " + zfs.get(), "ext4, xfs, btrfs, zfs 2.2");
         }
-        return kind.map(name -> Set.of("nfs", "nfs4", "cifs", "overlay", "tmpfs", "vfat", "exfat", "fuseblk", "ecryptfs").contains(name)
-                        ? Outcome.blocking(ProblemCode.PREFLIGHT_FILE_SYSTEM, name, "ext4, xfs, btrfs")
-                        : Outcome.ok(name))
+        return kind.map(name ->
+                        Set.of("nfs", "nfs4", "cifs", "overlay", "tmpfs", "vfat", "exfat", "fuseblk", "ecryptfs")
+                                        .contains(name)
+                                ? Outcome.blocking(ProblemCode.PREFLIGHT_FILE_SYSTEM, name, "ext4, xfs, btrfs")
+                                : Outcome.ok(name))
                 .orElse(Outcome.notChecked());
     }
 
-    /** What the disk hangs on; etcd wears SD cards out, and USB sticks stall for seconds. An SSD at USB does not say that it is removable. */
+    /**
+     * What the disk hangs on; etcd wears SD cards out, and USB sticks stall for seconds. An SSD at USB does not say
+     * that it is removable.
+     */
     private static Outcome media(Subject node) {
         List<String[]> devices = node.survey().words("res.media");
         if (devices.isEmpty()) {
             return Outcome.notChecked();
         }
         String names = devices.stream().map(words -> String.join(" ", words)).collect(Collectors.joining(", "));
-        boolean flash = devices.stream().anyMatch(words -> words[0].startsWith("mmcblk") || (List.of(words).contains("usb") && words[words.length - 1].equals("1")));
-        return flash && node.server() ? Outcome.shouldFix(ProblemCode.PREFLIGHT_DISK_MEDIA, names, "SSD, NVMe") : Outcome.ok(names);
+        boolean flash = devices.stream()
+                .anyMatch(words -> words[0].startsWith("mmcblk")
+                        || (List.of(words).contains("usb") && words[words.length - 1].equals("1")));
+        return flash && node.server()
+                ? Outcome.shouldFix(ProblemCode.PREFLIGHT_DISK_MEDIA, names, "SSD, NVMe")
+                : Outcome.ok(names);
     }
 
-    /** The mean of 100 synchronous writes of 2300 bytes, as etcd makes them; etcd wants 10 ms for 99 of 100 (etcd documentation, "Hardware"). */
+    /**
+     * The mean of 100 synchronous writes of 2300 bytes, as etcd makes them; etcd wants 10 ms for 99 of 100 (etcd
+     * documentation, "Hardware").
+     */
     private static Outcome fsync(Subject node) {
         Optional<Double> seconds = node.survey().number("res.fsync");
         if (seconds.isEmpty()) {
@@ -102,13 +119,16 @@ final class ResourceChecks {
         }
         double milliseconds = seconds.get() * 1000 / 100;
         String found = String.format(Locale.ROOT, "%.1f ms", milliseconds);
-        return node.server() && milliseconds > 25 ? Outcome.shouldFix(ProblemCode.PREFLIGHT_DISK_SLOW, found, "10 ms") : Outcome.ok(found);
+        return node.server() && milliseconds > 25
+                ? Outcome.shouldFix(ProblemCode.PREFLIGHT_DISK_SLOW, found, "10 ms")
+                : Outcome.ok(found);
     }
 
     /** {@code res.disk}: KiB free, KiB in all, file system, folder. */
     private static Optional<String> diskWord(Subject node, int place) {
         return node.survey().words("res.disk").stream()
                 .filter(words -> words.length == 4 && words[0].matches("[0-9]{1,15}"))
-                .map(words -> words[place]).findFirst();
+                .map(words -> words[place])
+                .findFirst();
     }
 }

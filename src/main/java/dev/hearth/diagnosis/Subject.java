@@ -30,6 +30,7 @@ record Subject(ClusterSpec spec, NodeSpec node, NodeFacts facts, ClockReading cl
 
     /** Whether it is, or began to be, a node of this very cluster: then k3s's own traces are no findings. */
     boolean ours() {
-        return node.adopted() || facts.k3s().cluster().filter(spec.name()::equals).isPresent();
+        return node.adopted()
+                || facts.k3s().cluster().filter(spec.name()::equals).isPresent();
     }
 }

@@ -13,15 +13,52 @@ final class Suspects {
     private static final List<String> ADDRESS = List.of("old.vip", "ip.vip.free", "ip.dup", "old.k3s");
     private static final List<String> DISK = List.of("res.disk", "res.inodes", "os.rofs");
     private static final List<String> OUTSIDE = List.of("net.out", "net.resolv", "net.route", "time.skew", "res.disk");
-    /** What pods on different nodes need of one another: most of what waits for a webhook, a name or a leader hangs on it. */
-    private static final List<String> PODS = List.of("net.mesh.ports", "net.fw", "net.mtu.path", "net.mesh", "net.mtu", "os.iptables");
-    private static final List<String> START = List.of("os.cgroup", "time.skew", "res.disk", "os.modules", "os.kconfig", "os.virt", "net.ports", "old.kube",
-            "res.fsync", "res.mem");
-    private static final List<String> JOIN = List.of("ssh", "time.skew", "os.cgroup", "net.mesh.ports", "net.fw", "net.mesh", "ip.dup",
-            "id.hostname", "res.disk", "os.virt", "res.fsync", "time.sync");
+    /**
+     * What pods on different nodes need of one another: most of what waits for a webhook, a name or a leader hangs on
+     * it.
+     */
+    private static final List<String> PODS =
+            List.of("net.mesh.ports", "net.fw", "net.mtu.path", "net.mesh", "net.mtu", "os.iptables");
+
+    private static final List<String> START = List.of(
+            "os.cgroup",
+            "time.skew",
+            "res.disk",
+            "os.modules",
+            "os.kconfig",
+            "os.virt",
+            "net.ports",
+            "old.kube",
+            "res.fsync",
+            "res.mem");
+    private static final List<String> JOIN = List.of(
+            "ssh",
+            "time.skew",
+            "os.cgroup",
+            "net.mesh.ports",
+            "net.fw",
+            "net.mesh",
+            "ip.dup",
+            "id.hostname",
+            "res.disk",
+            "os.virt",
+            "res.fsync",
+            "time.sync");
     /** Checks that speak of the machine that they were made on alone; the others concern whoever talks to it. */
-    private static final Set<String> OWN = Set.of("os.cgroup", "os.modules", "os.kconfig", "os.virt", "os.rofs", "res.disk", "res.fs", "res.inodes",
-            "res.fsync", "res.mem", "net.ports", "old.kube", "old.nodepw");
+    private static final Set<String> OWN = Set.of(
+            "os.cgroup",
+            "os.modules",
+            "os.kconfig",
+            "os.virt",
+            "os.rofs",
+            "res.disk",
+            "res.fs",
+            "res.inodes",
+            "res.fsync",
+            "res.mem",
+            "net.ports",
+            "old.kube",
+            "old.nodepw");
 
     private Suspects() {}
 
@@ -38,7 +75,9 @@ final class Suspects {
             case K3S_DISK_FULL, NODE_DISK_FULL, DISK_FULL, NODE_PRESSURE -> DISK;
             case IMAGE_UNREACHABLE, IMAGE_FAILED, ACME_UNREACHABLE, GIT_UNREACHABLE -> OUTSIDE;
             case WEBHOOK_SILENT, POD_SANDBOX -> PODS;
-            case STEP_TIMEOUT, STEP_STUCK, API_UNREACHABLE -> Stream.concat(Stream.of(DesktopWay.CHECK), ofPart(failure.component()).stream()).toList();
+            case STEP_TIMEOUT, STEP_STUCK, API_UNREACHABLE ->
+                Stream.concat(Stream.of(DesktopWay.CHECK), ofPart(failure.component()).stream())
+                        .toList();
             case POD_CRASHES, COMMAND_FAILED -> ofPart(failure.component());
             default -> List.of();
         };
@@ -48,8 +87,15 @@ final class Suspects {
         return switch (component) {
             case "nodes", "k3s" -> START;
             case "join" -> JOIN;
-            case "kube-vip" -> Stream.of(ADDRESS, List.of("os.sysctl", "net.route", "net.wifi", "ssh"), PODS).flatMap(List::stream).toList();
-            default -> Stream.of(List.of("ssh"), PODS, OUTSIDE, List.of("net.wifi")).flatMap(List::stream).distinct().toList();
+            case "kube-vip" ->
+                Stream.of(ADDRESS, List.of("os.sysctl", "net.route", "net.wifi", "ssh"), PODS)
+                        .flatMap(List::stream)
+                        .toList();
+            default ->
+                Stream.of(List.of("ssh"), PODS, OUTSIDE, List.of("net.wifi"))
+                        .flatMap(List::stream)
+                        .distinct()
+                        .toList();
         };
     }
 

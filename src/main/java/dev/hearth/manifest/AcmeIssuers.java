@@ -14,12 +14,18 @@ import java.util.Map;
 public final class AcmeIssuers {
     public static final ObjectRef STAGING = CertManager.clusterIssuer("letsencrypt-staging");
     public static final ObjectRef PRODUCTION = CertManager.clusterIssuer("letsencrypt-production");
-    /** A ClusterIssuer finds its Secrets in cert-manager's own namespace alone (docs/facts.md, cert-manager: webhook). */
+    /**
+     * A ClusterIssuer finds its Secrets in cert-manager's own namespace alone (docs/facts.md, cert-manager: webhook).
+     */
     public static final ObjectRef CREDENTIAL = new ObjectRef("v1", "Secret", CertManager.NAMESPACE, "dns-credential");
 
     /** All that Hearth makes for this way and only for it, what needs something before what it needs. */
-    public static final List<ObjectRef> OBJECTS = List.of(CertManager.STAGING, STAGING, PRODUCTION,
-            SealedSecret.strict(CREDENTIAL.namespace(), CREDENTIAL.name(), Map.of()).ref());
+    public static final List<ObjectRef> OBJECTS = List.of(
+            CertManager.STAGING,
+            STAGING,
+            PRODUCTION,
+            SealedSecret.strict(CREDENTIAL.namespace(), CREDENTIAL.name(), Map.of())
+                    .ref());
 
     private AcmeIssuers() {}
 
@@ -48,16 +54,22 @@ public final class AcmeIssuers {
 
     /** Which way leads to a certificate: all of the provider but its secret. */
     public static String way(DnsProvider provider) {
-        return provider.id() + switch (provider) {
-            case DnsProvider.Route53 route53 -> " " + route53.accessKeyId();
-            case DnsProvider.Rfc2136 rfc2136 -> " " + rfc2136.server() + ":" + rfc2136.port() + " " + rfc2136.keyName();
-            case DnsProvider.Cloudflare cloudflare -> "";
-            case DnsProvider.DigitalOcean digitalOcean -> "";
-        };
+        return provider.id()
+                + switch (provider) {
+                    case DnsProvider.Route53 route53 -> " " + route53.accessKeyId();
+                    case DnsProvider.Rfc2136 rfc2136 ->
+                        " " + rfc2136.server() + ":" + rfc2136.port() + " " + rfc2136.keyName();
+                    case DnsProvider.Cloudflare cloudflare -> "";
+                    case DnsProvider.DigitalOcean digitalOcean -> "";
+                };
     }
 
     private static Manifest issuer(ObjectRef ref, Acme acme, String server) {
-        Map<String, Object> spec = Custom.map("server", server, "privateKeySecretRef", Custom.map("name", account(ref).name()));
+        Map<String, Object> spec = Custom.map(
+                "server",
+                server,
+                "privateKeySecretRef",
+                Custom.map("name", account(ref).name()));
         String email = acme.email();
         if (email != null) {
             spec.put("email", email);
@@ -75,17 +87,26 @@ public final class AcmeIssuers {
         return switch (provider) {
             case DnsProvider.Route53 route53 -> route53(route53, secret);
             case DnsProvider.Cloudflare cloudflare -> Custom.map("cloudflare", Custom.map("apiTokenSecretRef", secret));
-            case DnsProvider.DigitalOcean digitalOcean -> Custom.map("digitalocean", Custom.map("tokenSecretRef", secret));
-            case DnsProvider.Rfc2136 rfc2136 -> Custom.map("rfc2136", Custom.map(
-                    "nameserver", rfc2136.server() + ":" + rfc2136.port(),
-                    "tsigKeyName", rfc2136.keyName(),
-                    "tsigAlgorithm", rfc2136.algorithm().issuerName(),
-                    "tsigSecretSecretRef", secret));
+            case DnsProvider.DigitalOcean digitalOcean ->
+                Custom.map("digitalocean", Custom.map("tokenSecretRef", secret));
+            case DnsProvider.Rfc2136 rfc2136 ->
+                Custom.map(
+                        "rfc2136",
+                        Custom.map(
+                                "nameserver",
+                                rfc2136.server() + ":" + rfc2136.port(),
+                                "tsigKeyName",
+                                rfc2136.keyName(),
+                                "tsigAlgorithm",
+                                rfc2136.algorithm().issuerName(),
+                                "tsigSecretSecretRef",
+                                secret));
         };
     }
 
     private static Map<String, Object> route53(DnsProvider.Route53 route53, Map<String, Object> secret) {
-        Map<String, Object> solver = Custom.map("region", route53.region(), "accessKeyID", route53.accessKeyId(), "secretAccessKeySecretRef", secret);
+        Map<String, Object> solver = Custom.map(
+                "region", route53.region(), "accessKeyID", route53.accessKeyId(), "secretAccessKeySecretRef", secret);
         String zone = route53.zoneId();
         if (zone != null) {
             solver.put("hostedZoneID", zone);

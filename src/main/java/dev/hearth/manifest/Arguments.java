@@ -14,10 +14,12 @@ final class Arguments {
     @SuppressWarnings("unchecked")
     static void add(List<Map<String, Object>> upstream, ObjectRef workload, List<String> added) {
         for (Map<String, Object> object : upstream) {
-            if (!workload.kind().equals(object.get("kind")) || !workload.name().equals(Documents.at(object, "metadata").get("name"))) {
+            if (!workload.kind().equals(object.get("kind"))
+                    || !workload.name().equals(Documents.at(object, "metadata").get("name"))) {
                 continue;
             }
-            for (Object container : (List<Object>) Documents.at(object, "spec", "template", "spec").getOrDefault("containers", List.of())) {
+            for (Object container : (List<Object>)
+                    Documents.at(object, "spec", "template", "spec").getOrDefault("containers", List.of())) {
                 Map<String, Object> controller = (Map<String, Object>) container;
                 List<Object> arguments = new ArrayList<>((List<Object>) controller.getOrDefault("args", List.of()));
                 arguments.addAll(added);

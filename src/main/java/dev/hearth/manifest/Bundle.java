@@ -6,7 +6,10 @@ import dev.hearth.port.ObjectRef;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Manifests as one text that is read without a parser of YAML: before each a line with its sum, its name and its length. */
+/**
+ * Manifests as one text that is read without a parser of YAML: before each a line with its sum, its name and its
+ * length.
+ */
 public final class Bundle {
     private static final String NO_NAMESPACE = "-";
 
@@ -16,8 +19,16 @@ public final class Bundle {
         StringBuilder text = new StringBuilder();
         for (Manifest manifest : manifests) {
             ObjectRef ref = manifest.ref();
-            text.append(String.join(" ", manifest.sum(), ref.apiVersion(), ref.kind(), ref.namespace().isEmpty() ? NO_NAMESPACE : ref.namespace(), ref.name(),
-                    String.valueOf(manifest.yaml().length()))).append('\n').append(manifest.yaml());
+            text.append(String.join(
+                            " ",
+                            manifest.sum(),
+                            ref.apiVersion(),
+                            ref.kind(),
+                            ref.namespace().isEmpty() ? NO_NAMESPACE : ref.namespace(),
+                            ref.name(),
+                            String.valueOf(manifest.yaml().length())))
+                    .append('\n')
+                    .append(manifest.yaml());
         }
         return text.toString();
     }

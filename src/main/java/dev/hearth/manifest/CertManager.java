@@ -22,21 +22,28 @@ public final class CertManager {
     public static final ObjectRef WILDCARD = certificate("wildcard");
     /** Proves the way to a certificate where that costs nothing; nobody serves it. */
     public static final ObjectRef STAGING = certificate("wildcard-staging");
-    public static final ObjectRef STAGING_SECRET = new ObjectRef("v1", "Secret", Traefik.NAMESPACE, "wildcard-staging-tls");
+
+    public static final ObjectRef STAGING_SECRET =
+            new ObjectRef("v1", "Secret", Traefik.NAMESPACE, "wildcard-staging-tls");
     /** What cert-manager notes on the Secret of a certificate, and goes by when it finds one. */
     public static final String ANNOTATIONS = "cert-manager.io/";
+
     public static final String ISSUER_NAME = ANNOTATIONS + "issuer-name";
     /** On the staging certificate: which way it has proved. */
     public static final String WAY = "hearth.dev/way";
 
     private static final String RESOLVERS = "--dns01-recursive-nameservers";
     /**
-     * For the search for a zone and its name servers, which then are asked for the proof: where a router answers for the domain by itself, the cluster's own
-     * would never find them. The next one is asked where one does not answer: a router may let nobody ask others (docs/facts.md, cert-manager: name servers).
+     * For the search for a zone and its name servers, which then are asked for the proof: where a router answers for
+     * the domain by itself, the cluster's own would never find them. The next one is asked where one does not answer: a
+     * router may let nobody ask others (docs/facts.md, cert-manager: name servers).
      */
     private static final String PUBLIC_FIRST = RESOLVERS + "=1.1.1.1:53,8.8.8.8:53,kube-dns.kube-system:53";
 
-    /** For a CA of the home's own, which signs what it is asked for; ACME servers decide on their own (docs/facts.md, cert-manager: usages). */
+    /**
+     * For a CA of the home's own, which signs what it is asked for; ACME servers decide on their own (docs/facts.md,
+     * cert-manager: usages).
+     */
     private static final List<String> USAGES = List.of("digital signature", "key encipherment", "server auth");
 
     private CertManager() {}
@@ -55,12 +62,16 @@ public final class CertManager {
 
     /** Whether the controller that is there asks public resolvers, as {@link #install} has it. */
     public static boolean asksWorld(LiveObject controller) {
-        return controller.items("spec", "template", "spec", "containers").toString().contains(RESOLVERS);
+        return controller
+                .items("spec", "template", "spec", "containers")
+                .toString()
+                .contains(RESOLVERS);
     }
 
     /** An object that is right and asks nothing of anybody. */
     public static Manifest trial() {
-        return Custom.resource(new ObjectRef(API, "Issuer", NAMESPACE, "hearth-trial"), Custom.map("selfSigned", Map.of()));
+        return Custom.resource(
+                new ObjectRef(API, "Issuer", NAMESPACE, "hearth-trial"), Custom.map("selfSigned", Map.of()));
     }
 
     /** The certificate that Traefik serves, and the namespace that it is in. */
@@ -73,8 +84,8 @@ public final class CertManager {
     }
 
     /**
-     * A wildcard does not cover the domain itself. With a CA of the home's own each page is named too: home.arpa is a public suffix, and Chrome, Edge
-     * and Brave take no wildcard directly under one.
+     * A wildcard does not cover the domain itself. With a CA of the home's own each page is named too: home.arpa is a
+     * public suffix, and Chrome, Edge and Brave take no wildcard directly under one.
      */
     private static List<String> names(PlatformSpec platform) {
         List<String> names = new ArrayList<>(List.of(platform.wildcard(), platform.domain()));
@@ -86,17 +97,22 @@ public final class CertManager {
 
     /** Names of the pages that Hearth makes. */
     public static List<String> pages(PlatformSpec platform) {
-        return Stream.concat(Stream.of(ArgoCd.HOST, Traefik.HOST), platform.services().stream().map(OutsideService::name)).map(platform::host).toList();
+        return Stream.concat(
+                        Stream.of(ArgoCd.HOST, Traefik.HOST),
+                        platform.services().stream().map(OutsideService::name))
+                .map(platform::host)
+                .toList();
     }
 
     /**
-     * For the wildcard alone: the domain itself is proved by the same record, and cert-manager never takes two challenges of one
-     * record at a time (its documentation, Challenge Scheduling): each costs a minute or more.
+     * For the wildcard alone: the domain itself is proved by the same record, and cert-manager never takes two
+     * challenges of one record at a time (its documentation, Challenge Scheduling): each costs a minute or more.
      *
      * @param way what it proves, as text: with another one it has to be proved anew
      */
     public static List<Manifest> staging(PlatformSpec platform, ObjectRef issuer, String way) {
-        Map<String, Object> certificate = Documents.content(Custom.resource(STAGING, certificate(STAGING_SECRET.name(), issuer, List.of(platform.wildcard()))));
+        Map<String, Object> certificate = Documents.content(
+                Custom.resource(STAGING, certificate(STAGING_SECRET.name(), issuer, List.of(platform.wildcard()))));
         Documents.at(certificate, "metadata", "annotations").put(WAY, way);
         return List.of(Traefik.namespace(), Documents.manifest(certificate));
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 final class Custom {
     /** The recommended label (kubernetes.io/docs, "Recommended Labels"): who made the object. */
     static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+
     static final String HEARTH = "hearth";
 
     private Custom() {}
@@ -22,7 +23,8 @@ final class Custom {
             metadata.put("namespace", ref.namespace());
         }
         metadata.put("labels", Map.of(MANAGED_BY, HEARTH));
-        return Documents.manifest(map("apiVersion", ref.apiVersion(), "kind", ref.kind(), "metadata", metadata, "spec", spec));
+        return Documents.manifest(
+                map("apiVersion", ref.apiVersion(), "kind", ref.kind(), "metadata", metadata, "spec", spec));
     }
 
     /** A map in the order of its arguments: key, value, key, value. */

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * Objects as maps, for what upstream wrote: parsed, edited as a tree and written again, never as text. The same map gives the same
- * bytes.
+ * Objects as maps, for what upstream wrote: parsed, edited as a tree and written again, never as text. The same map
+ * gives the same bytes.
  */
 public final class Documents {
     private static final Pattern BETWEEN = Pattern.compile("(?m)^---[ \\t]*(#.*)?$");
@@ -20,14 +20,16 @@ public final class Documents {
     private Documents() {}
 
     /**
-     * The objects of a file of one or more documents, in its order, those of a {@link #list} too; documents that hold only comments are left out.
+     * The objects of a file of one or more documents, in its order, those of a {@link #list} too; documents that hold
+     * only comments are left out.
      *
      * @throws IllegalArgumentException when a document is no mapping; its message may quote the document
      */
     public static List<Map<String, Object>> parse(String yaml) {
         List<Map<String, Object>> objects = new ArrayList<>();
         for (String document : BETWEEN.split(yaml, -1)) {
-            if (document.lines().anyMatch(line -> !line.isBlank() && !line.stripLeading().startsWith("#"))) {
+            if (document.lines()
+                    .anyMatch(line -> !line.isBlank() && !line.stripLeading().startsWith("#"))) {
                 Map<String, Object> object = Yaml.read(document);
                 if ("List".equals(object.get("kind")) && object.get("items") instanceof List<?> items) {
                     items.forEach(item -> objects.add(item instanceof Map<?, ?> each ? copy(each) : Map.of()));
@@ -41,7 +43,13 @@ public final class Documents {
 
     /** All of them in one document, as kubectl writes them: kubeseal takes no file of several. */
     public static String list(List<Manifest> manifests) {
-        return Yaml.write(Custom.map("apiVersion", "v1", "kind", "List", "items", manifests.stream().map(Documents::content).toList()));
+        return Yaml.write(Custom.map(
+                "apiVersion",
+                "v1",
+                "kind",
+                "List",
+                "items",
+                manifests.stream().map(Documents::content).toList()));
     }
 
     /** What it says, to be edited. */
@@ -58,7 +66,8 @@ public final class Documents {
     private static Object part(Object value) {
         return switch (value) {
             case Map<?, ?> map -> copy(map);
-            case List<?> list -> new ArrayList<>(list.stream().map(Documents::part).toList());
+            case List<?> list ->
+                new ArrayList<>(list.stream().map(Documents::part).toList());
             case null, default -> value;
         };
     }
@@ -71,7 +80,11 @@ public final class Documents {
     /** @throws IllegalArgumentException when it has no apiVersion, kind or name */
     public static ObjectRef ref(Map<String, Object> object) {
         Map<?, ?> metadata = object.get("metadata") instanceof Map<?, ?> found ? found : Map.of();
-        return new ObjectRef(text(object, "apiVersion"), text(object, "kind"), Objects.toString(metadata.get("namespace"), ""), text(metadata, "name"));
+        return new ObjectRef(
+                text(object, "apiVersion"),
+                text(object, "kind"),
+                Objects.toString(metadata.get("namespace"), ""),
+                text(metadata, "name"));
     }
 
     /** The mapping at the path of keys, made where it is missing, to be edited. */

@@ -45,9 +45,13 @@ public record Images(Map<String, Integer> pods) {
         for (Map<String, Object> document : workloads) {
             LiveObject workload = new LiveObject(Documents.ref(document), document);
             boolean daemons = workload.ref().kind().equals("DaemonSet");
-            int replicas = workload.text("spec", "replicas").map(Integer::parseInt).orElse(1);
+            int replicas =
+                    workload.text("spec", "replicas").map(Integer::parseInt).orElse(1);
             for (String image : named(workload)) {
-                pods.merge(image, daemons ? Integer.MAX_VALUE : replicas, (one, more) -> Integer.MAX_VALUE - one < more ? Integer.MAX_VALUE : one + more);
+                pods.merge(
+                        image,
+                        daemons ? Integer.MAX_VALUE : replicas,
+                        (one, more) -> Integer.MAX_VALUE - one < more ? Integer.MAX_VALUE : one + more);
             }
         }
         return new Images(pods);
@@ -68,7 +72,8 @@ public record Images(Map<String, Integer> pods) {
     public static Set<String> named(LiveObject workload) {
         Set<String> images = new HashSet<>();
         for (String list : List.of("containers", "initContainers")) {
-            workload.items("spec", "template", "spec", list).forEach(container -> container.text("image").ifPresent(images::add));
+            workload.items("spec", "template", "spec", list)
+                    .forEach(container -> container.text("image").ifPresent(images::add));
         }
         return images;
     }

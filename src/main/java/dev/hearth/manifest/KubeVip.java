@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * kube-vip for the Kubernetes API alone (no Services), by ARP, as a DaemonSet on the servers: what {@code kube-vip manifest rbac} and
- * {@code kube-vip manifest daemonset --inCluster --taint --controlplane --arp --leaderElection} write (v1.2.3), with Hearth's settings.
+ * kube-vip for the Kubernetes API alone (no Services), by ARP, as a DaemonSet on the servers: what {@code kube-vip
+ * manifest rbac} and {@code kube-vip manifest daemonset --inCluster --taint --controlplane --arp --leaderElection}
+ * write (v1.2.3), with Hearth's settings.
  */
 public final class KubeVip {
     public static final String NAMESPACE = "kube-system";
@@ -24,7 +25,8 @@ public final class KubeVip {
      *
      * @param networkInterface where the VIP goes on every server; null: kube-vip takes that of the default route
      */
-    public static List<Manifest> manifests(Ipv4 vip, @Nullable String networkInterface, Releases.KubeVip release, KubeVipSettings settings) {
+    public static List<Manifest> manifests(
+            Ipv4 vip, @Nullable String networkInterface, Releases.KubeVip release, KubeVipSettings settings) {
         return List.of(
                 Yaml.manifest(KubeVipAccess.serviceAccount()),
                 Yaml.manifest(KubeVipAccess.role()),

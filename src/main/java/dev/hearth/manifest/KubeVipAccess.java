@@ -20,12 +20,19 @@ final class KubeVipAccess {
     private KubeVipAccess() {}
 
     static ServiceAccount serviceAccount() {
-        return new ServiceAccountBuilder().withNewMetadata().withName(ACCOUNT).withNamespace(KubeVip.NAMESPACE).endMetadata().build();
+        return new ServiceAccountBuilder()
+                .withNewMetadata()
+                .withName(ACCOUNT)
+                .withNamespace(KubeVip.NAMESPACE)
+                .endMetadata()
+                .build();
     }
 
     static ClusterRole role() {
         return new ClusterRoleBuilder()
-                .withNewMetadata().withName(ROLE).endMetadata()
+                .withNewMetadata()
+                .withName(ROLE)
+                .endMetadata()
                 .withRules(
                         rule("", List.of("services/status"), "update"),
                         rule("", List.of("services", "endpoints"), "list", "get", "watch", "update"),
@@ -38,13 +45,23 @@ final class KubeVipAccess {
 
     static ClusterRoleBinding binding() {
         return new ClusterRoleBindingBuilder()
-                .withNewMetadata().withName("system:kube-vip-binding").endMetadata()
+                .withNewMetadata()
+                .withName("system:kube-vip-binding")
+                .endMetadata()
                 .withNewRoleRef(RBAC, "ClusterRole", ROLE)
-                .addNewSubject().withKind("ServiceAccount").withName(ACCOUNT).withNamespace(KubeVip.NAMESPACE).endSubject()
+                .addNewSubject()
+                .withKind("ServiceAccount")
+                .withName(ACCOUNT)
+                .withNamespace(KubeVip.NAMESPACE)
+                .endSubject()
                 .build();
     }
 
     private static PolicyRule rule(String group, List<String> resources, String... verbs) {
-        return new PolicyRuleBuilder().withApiGroups(group).withResources(resources).withVerbs(verbs).build();
+        return new PolicyRuleBuilder()
+                .withApiGroups(group)
+                .withResources(resources)
+                .withVerbs(verbs)
+                .build();
     }
 }

@@ -32,19 +32,28 @@ public final class MetalLb {
     }
 
     /**
-     * A pool for Traefik's one address, which nobody else can get, one for the rest when there is any, and the announcement of both.
-     * The annotation alone would be no reservation: a Service made earlier could take the address (docs/facts.md, MetalLB: pools).
+     * A pool for Traefik's one address, which nobody else can get, one for the rest when there is any, and the
+     * announcement of both. The annotation alone would be no reservation: a Service made earlier could take the address
+     * (docs/facts.md, MetalLB: pools).
      */
     public static List<Manifest> pools(AddressPlan plan) {
         List<Manifest> manifests = new ArrayList<>();
-        manifests.add(pool("traefik", List.of(AddressRange.single(plan.traefik())), Custom.map(
-                "autoAssign", false, "serviceAllocation", Custom.map("priority", 1, "namespaces", List.of(Traefik.NAMESPACE)))));
+        manifests.add(pool(
+                "traefik",
+                List.of(AddressRange.single(plan.traefik())),
+                Custom.map(
+                        "autoAssign",
+                        false,
+                        "serviceAllocation",
+                        Custom.map("priority", 1, "namespaces", List.of(Traefik.NAMESPACE)))));
         List<AddressRange> rest = plan.pool().minus(AddressRange.single(plan.traefik()));
         if (!rest.isEmpty()) {
             manifests.add(rest(rest));
         }
-        List<String> pools = manifests.stream().map(manifest -> manifest.ref().name()).toList();
-        manifests.add(Custom.resource(new ObjectRef(API, "L2Advertisement", NAMESPACE, "lan"), Custom.map("ipAddressPools", pools)));
+        List<String> pools =
+                manifests.stream().map(manifest -> manifest.ref().name()).toList();
+        manifests.add(Custom.resource(
+                new ObjectRef(API, "L2Advertisement", NAMESPACE, "lan"), Custom.map("ipAddressPools", pools)));
         return List.copyOf(manifests);
     }
 
@@ -61,13 +70,19 @@ public final class MetalLb {
     /** What an IPAddressPool gives out. */
     public static List<AddressRange> ranges(Map<String, Object> pool) {
         return pool.get("spec") instanceof Map<?, ?> spec && spec.get("addresses") instanceof List<?> addresses
-                ? addresses.stream().map(String::valueOf).flatMap(text -> AddressRange.parse(text).or(() -> Cidr.parse(text).map(Cidr::range)).stream()).toList()
+                ? addresses.stream()
+                        .map(String::valueOf)
+                        .flatMap(text -> AddressRange.parse(text)
+                                .or(() -> Cidr.parse(text).map(Cidr::range))
+                                .stream())
+                        .toList()
                 : List.of();
     }
 
     private static Manifest pool(String name, List<AddressRange> ranges, Map<String, Object> more) {
         // MetalLB reads a range or a CIDR, never a single address
-        List<String> addresses = ranges.stream().map(range -> range.first() + "-" + range.last()).toList();
+        List<String> addresses =
+                ranges.stream().map(range -> range.first() + "-" + range.last()).toList();
         Map<String, Object> spec = Custom.map("addresses", addresses);
         spec.putAll(more);
         return Custom.resource(new ObjectRef(API, "IPAddressPool", NAMESPACE, name), spec);

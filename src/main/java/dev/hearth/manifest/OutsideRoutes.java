@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A machine outside as a Service without selector and its addresses: no ExternalName, which Traefik takes only with a flag that opens more
- * than this (docs/facts.md, Traefik: services outside).
+ * A machine outside as a Service without selector and its addresses: no ExternalName, which Traefik takes only with a
+ * flag that opens more than this (docs/facts.md, Traefik: services outside).
  */
 final class OutsideRoutes {
     private static final String NAME = "outside-";
@@ -24,19 +24,45 @@ final class OutsideRoutes {
         String name = NAME + service.name();
         List<Manifest> manifests = new ArrayList<>();
         manifests.add(Yaml.manifest(new ServiceBuilder()
-                .withNewMetadata().withName(name).withNamespace(Traefik.NAMESPACE).addToLabels(Custom.MANAGED_BY, Custom.HEARTH).endMetadata()
-                .withNewSpec().addNewPort().withName(PORT).withPort(service.port()).withNewTargetPort(service.port()).endPort().endSpec().build()));
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(Traefik.NAMESPACE)
+                .addToLabels(Custom.MANAGED_BY, Custom.HEARTH)
+                .endMetadata()
+                .withNewSpec()
+                .addNewPort()
+                .withName(PORT)
+                .withPort(service.port())
+                .withNewTargetPort(service.port())
+                .endPort()
+                .endSpec()
+                .build()));
         manifests.add(Yaml.manifest(new EndpointSliceBuilder()
-                .withNewMetadata().withName(name).withNamespace(Traefik.NAMESPACE).addToLabels(Custom.MANAGED_BY, Custom.HEARTH)
-                        .addToLabels("kubernetes.io/service-name", name).endMetadata()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(Traefik.NAMESPACE)
+                .addToLabels(Custom.MANAGED_BY, Custom.HEARTH)
+                .addToLabels("kubernetes.io/service-name", name)
+                .endMetadata()
                 .withAddressType("IPv4")
-                .addNewEndpoint().withAddresses(service.address().toString()).withNewConditions().withReady(true).endConditions().endEndpoint()
-                .addNewPort().withName(PORT).withPort(service.port()).withProtocol("TCP").endPort()
+                .addNewEndpoint()
+                .withAddresses(service.address().toString())
+                .withNewConditions()
+                .withReady(true)
+                .endConditions()
+                .endEndpoint()
+                .addNewPort()
+                .withName(PORT)
+                .withPort(service.port())
+                .withProtocol("TCP")
+                .endPort()
                 .build()));
         Map<String, Object> backend = Custom.map("name", name, "port", service.port());
         if (service.tls()) {
             // machines at home sign for themselves; what is asked of them stays on the LAN
-            manifests.add(Custom.resource(new ObjectRef(TraefikRoutes.API, "ServersTransport", Traefik.NAMESPACE, name), Custom.map("insecureSkipVerify", true)));
+            manifests.add(Custom.resource(
+                    new ObjectRef(TraefikRoutes.API, "ServersTransport", Traefik.NAMESPACE, name),
+                    Custom.map("insecureSkipVerify", true)));
             backend.put("scheme", "https");
             backend.put("serversTransport", name);
         }

@@ -9,9 +9,11 @@ import java.util.Map;
 /** A CA of the home's own, which cert-manager makes and keeps: certificates without a domain or a provider. */
 public final class PrivateAuthority {
     public static final ObjectRef ISSUER = CertManager.clusterIssuer("hearth-ca");
-    public static final ObjectRef CERTIFICATE = new ObjectRef(CertManager.API, "Certificate", CertManager.NAMESPACE, "hearth-ca");
+    public static final ObjectRef CERTIFICATE =
+            new ObjectRef(CertManager.API, "Certificate", CertManager.NAMESPACE, "hearth-ca");
     /** Its {@code tls.crt} is what browsers are told to trust. */
     public static final ObjectRef SECRET = new ObjectRef("v1", "Secret", CertManager.NAMESPACE, "hearth-ca");
+
     public static final ObjectRef ROOT = CertManager.clusterIssuer("hearth-selfsigned");
 
     /** All that Hearth makes for this way, but the CA's Secret, which devices trust. */
@@ -30,13 +32,21 @@ public final class PrivateAuthority {
         String commonName = "Hearth CA of " + name;
         return List.of(
                 Custom.resource(ROOT, Custom.map("selfSigned", Map.of())),
-                Custom.resource(CERTIFICATE, Custom.map(
-                        "isCA", true,
-                        "commonName", commonName.length() > LONGEST_NAME ? commonName.substring(0, LONGEST_NAME) : commonName,
-                        "secretName", SECRET.name(),
-                        "duration", DURATION,
-                        "privateKey", Custom.map("algorithm", "ECDSA", "size", 256, "rotationPolicy", "Never"),
-                        "issuerRef", CertManager.issuer(ROOT.name()))),
+                Custom.resource(
+                        CERTIFICATE,
+                        Custom.map(
+                                "isCA",
+                                true,
+                                "commonName",
+                                commonName.length() > LONGEST_NAME ? commonName.substring(0, LONGEST_NAME) : commonName,
+                                "secretName",
+                                SECRET.name(),
+                                "duration",
+                                DURATION,
+                                "privateKey",
+                                Custom.map("algorithm", "ECDSA", "size", 256, "rotationPolicy", "Never"),
+                                "issuerRef",
+                                CertManager.issuer(ROOT.name()))),
                 Custom.resource(ISSUER, Custom.map("ca", Custom.map("secretName", SECRET.name()))));
     }
 }

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * @param labels of the Secret that comes of it, beside Hearth's own
  * @param data by key, in the clear
  */
-public record SealedSecret(String namespace, String name, String type, Map<String, String> labels, Map<String, Secret> data, Scope scope) {
+public record SealedSecret(
+        String namespace, String name, String type, Map<String, String> labels, Map<String, Secret> data, Scope scope) {
     public static final String KIND = "SealedSecret";
     private static final String API = "bitnami.com/v1alpha1";
 
@@ -43,17 +44,23 @@ public record SealedSecret(String namespace, String name, String type, Map<Strin
     }
 
     /**
-     * Sealing the same value twice gives different bytes, so what is there already is kept as long as it opens to what is wanted.
+     * Sealing the same value twice gives different bytes, so what is there already is kept as long as it opens to what
+     * is wanted.
      *
      * @param there the SealedSecret in the cluster, when there is one
      */
     public Manifest seal(SealingKeys keys, Optional<LiveObject> there) {
         Map<String, String> before = there.filter(found -> Scope.of(found.texts("metadata", "annotations")) == scope)
-                .map(found -> found.texts("spec", "encryptedData")).orElse(Map.of());
+                .map(found -> found.texts("spec", "encryptedData"))
+                .orElse(Map.of());
         Map<String, String> sealed = new TreeMap<>();
-        data.forEach((key, value) -> sealed.put(key, Optional.ofNullable(before.get(key))
-                .filter(text -> keys.unseal(text, scope, namespace, name).filter(value::equals).isPresent())
-                .orElseGet(() -> keys.seal(value, scope, namespace, name))));
+        data.forEach((key, value) -> sealed.put(
+                key,
+                Optional.ofNullable(before.get(key))
+                        .filter(text -> keys.unseal(text, scope, namespace, name)
+                                .filter(value::equals)
+                                .isPresent())
+                        .orElseGet(() -> keys.seal(value, scope, namespace, name))));
         return manifest(sealed);
     }
 
@@ -61,7 +68,9 @@ public record SealedSecret(String namespace, String name, String type, Map<Strin
     public boolean opened(LiveObject secret) {
         Map<String, String> found = secret.texts("data");
         return found.keySet().equals(data.keySet())
-                && data.entrySet().stream().allMatch(entry -> Secret.of(decoded(found.getOrDefault(entry.getKey(), ""))).equals(entry.getValue()));
+                && data.entrySet().stream()
+                        .allMatch(entry -> Secret.of(decoded(found.getOrDefault(entry.getKey(), "")))
+                                .equals(entry.getValue()));
     }
 
     private static byte[] decoded(String base64) {
@@ -71,13 +80,21 @@ public record SealedSecret(String namespace, String name, String type, Map<Strin
     private Manifest manifest(Map<String, String> sealed) {
         Map<String, String> inner = new TreeMap<>(labels);
         inner.put(Custom.MANAGED_BY, Custom.HEARTH);
-        Map<String, Object> metadata = Custom.map("name", name, "namespace", namespace, "labels", Map.of(Custom.MANAGED_BY, Custom.HEARTH));
+        Map<String, Object> metadata =
+                Custom.map("name", name, "namespace", namespace, "labels", Map.of(Custom.MANAGED_BY, Custom.HEARTH));
         Map<String, Object> template = Custom.map("name", name, "namespace", namespace, "labels", inner);
         if (!scope.annotations().isEmpty()) {
             metadata.put("annotations", scope.annotations());
             template.put("annotations", scope.annotations());
         }
-        return Documents.manifest(Custom.map("apiVersion", API, "kind", KIND, "metadata", metadata,
-                "spec", Custom.map("encryptedData", sealed, "template", Custom.map("type", type, "metadata", template))));
+        return Documents.manifest(Custom.map(
+                "apiVersion",
+                API,
+                "kind",
+                KIND,
+                "metadata",
+                metadata,
+                "spec",
+                Custom.map("encryptedData", sealed, "template", Custom.map("type", type, "metadata", template))));
     }
 }

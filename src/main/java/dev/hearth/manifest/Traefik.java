@@ -28,7 +28,12 @@ public final class Traefik {
 
     /** Made by whoever needs it first: its certificate is there before Traefik is. */
     public static Manifest namespace() {
-        return Yaml.manifest(new NamespaceBuilder().withNewMetadata().withName(NAMESPACE).addToLabels(Custom.MANAGED_BY, Custom.HEARTH).endMetadata().build());
+        return Yaml.manifest(new NamespaceBuilder()
+                .withNewMetadata()
+                .withName(NAMESPACE)
+                .addToLabels(Custom.MANAGED_BY, Custom.HEARTH)
+                .endMetadata()
+                .build());
     }
 
     /** The namespace, then what must be known to the API before anything is routed. */
@@ -49,7 +54,8 @@ public final class Traefik {
     /** The certificate that is served, the way in, the dashboard, and services outside. */
     public static List<Manifest> routes(PlatformSpec spec) {
         List<Manifest> manifests = new ArrayList<>();
-        manifests.add(Custom.resource(new ObjectRef(TraefikRoutes.API, "TLSStore", NAMESPACE, "default"),
+        manifests.add(Custom.resource(
+                new ObjectRef(TraefikRoutes.API, "TLSStore", NAMESPACE, "default"),
                 Custom.map("defaultCertificate", Custom.map("secretName", CERTIFICATE.name()))));
         manifests.addAll(TraefikRoutes.middlewares(NAMESPACE, spec.certificates()));
         manifests.add(TraefikRoutes.dashboard(spec.host(HOST)));

@@ -9,7 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Writes typed objects as YAML: the same bytes every time, keys in the order of the API's models, a line feed at the end. */
+/**
+ * Writes typed objects as YAML: the same bytes every time, keys in the order of the API's models, a line feed at the
+ * end.
+ */
 final class Yaml {
     private static final String DOCUMENT_START = "---\n";
 
@@ -17,7 +20,13 @@ final class Yaml {
 
     static Manifest manifest(HasMetadata object) {
         String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
-        return new Manifest(new ObjectRef(object.getApiVersion(), object.getKind(), namespace, object.getMetadata().getName()), write(object));
+        return new Manifest(
+                new ObjectRef(
+                        object.getApiVersion(),
+                        object.getKind(),
+                        namespace,
+                        object.getMetadata().getName()),
+                write(object));
     }
 
     /** @throws IllegalArgumentException when it is no mapping; its message may quote the document */

@@ -38,7 +38,8 @@ public enum JournalSign {
         for (String line : lines) {
             for (JournalSign sign : values()) {
                 if (line.contains(sign.words)) {
-                    return Optional.of(Problem.blocking(sign.code, Map.of("node", node)).detail(shorten(line)));
+                    return Optional.of(
+                            Problem.blocking(sign.code, Map.of("node", node)).detail(shorten(line)));
                 }
             }
         }

@@ -17,13 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The certificates that k3s signs for its own parts and for the kubeconfig. They hold for a year, and k3s renews them only when it starts
- * shortly before their end (docs/facts.md, k3s: ageing). The one that its port 6443 shows tells nothing of them: that one renews itself.
+ * The certificates that k3s signs for its own parts and for the kubeconfig. They hold for a year, and k3s renews them
+ * only when it starts shortly before their end (docs/facts.md, k3s: ageing). The one that its port 6443 shows tells
+ * nothing of them: that one renews itself.
  */
 public final class K3sCertificate {
     /**
-     * With less than this left, a start renews them. k3s says 120 days, releases before May 2025 say 90 (k3s documentation, "k3s certificate");
-     * two days less, because clocks differ.
+     * With less than this left, a start renews them. k3s says 120 days, releases before May 2025 say 90 (k3s
+     * documentation, "k3s certificate"); two days less, because clocks differ.
      */
     public static final Duration RENEWABLE = Duration.ofDays(88);
 
@@ -43,7 +44,8 @@ public final class K3sCertificate {
     static Optional<Instant> end(String base64) {
         try {
             var in = new ByteArrayInputStream(Base64.getDecoder().decode(base64));
-            return CertificateFactory.getInstance("X.509").generateCertificate(in) instanceof X509Certificate certificate
+            return CertificateFactory.getInstance("X.509").generateCertificate(in)
+                            instanceof X509Certificate certificate
                     ? Optional.of(certificate.getNotAfter().toInstant())
                     : Optional.empty();
         } catch (CertificateException | IllegalArgumentException e) {
@@ -53,18 +55,28 @@ public final class K3sCertificate {
 
     /** When the client certificate in a kubeconfig ends; empty when it has none that can be read. */
     public static Optional<Instant> end(Secret kubeconfig) {
-        return kubeconfig.revealText().lines().map(String::strip).filter(line -> line.startsWith(CLIENT)).findFirst()
-                .flatMap(line -> end(line.substring(CLIENT.length()).replace("\"", "").strip()));
+        return kubeconfig
+                .revealText()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith(CLIENT))
+                .findFirst()
+                .flatMap(line ->
+                        end(line.substring(CLIENT.length()).replace("\"", "").strip()));
     }
 
     /** When k3s's certificates end, as a kubeconfig of theirs tells, where that is due; empty while there is time. */
     public static Optional<LocalDate> due(Secret kubeconfig, Instant now) {
-        return end(kubeconfig).filter(until -> until.isBefore(now.plus(DUE))).map(until -> LocalDate.ofInstant(until, ZoneOffset.UTC));
+        return end(kubeconfig)
+                .filter(until -> until.isBefore(now.plus(DUE)))
+                .map(until -> LocalDate.ofInstant(until, ZoneOffset.UTC));
     }
 
     /** Whether a start of k3s makes a newer one than this by now. */
     public static boolean renewable(Secret kubeconfig, Instant now) {
-        return end(kubeconfig).filter(until -> until.isBefore(now.plus(RENEWABLE))).isPresent();
+        return end(kubeconfig)
+                .filter(until -> until.isBefore(now.plus(RENEWABLE)))
+                .isPresent();
     }
 
     /**
@@ -73,7 +85,9 @@ public final class K3sCertificate {
      * @param place where the kubeconfig is
      */
     public static Optional<Problem> ended(Secret kubeconfig, String place, Instant now) {
-        return end(kubeconfig).filter(until -> until.isBefore(now))
-                .map(until -> Problem.blocking(ProblemCode.K3S_CERTIFICATE_ENDED, Map.of("place", place, "until", until.toString())));
+        return end(kubeconfig)
+                .filter(until -> until.isBefore(now))
+                .map(until -> Problem.blocking(
+                        ProblemCode.K3S_CERTIFICATE_ENDED, Map.of("place", place, "until", until.toString())));
     }
 }

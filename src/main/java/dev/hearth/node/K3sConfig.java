@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
  * @param lists by key
  */
 public record K3sConfig(String cluster, SortedMap<String, String> values, SortedMap<String, List<String>> lists) {
-    private static final String COMMENT = "# Hearth writes this file anew. Settings of your own belong in a file beside it: " + K3sPaths.OWN_CONFIGS + "/90-own.yaml";
+    private static final String COMMENT =
+            "# Hearth writes this file anew. Settings of your own belong in a file beside it: " + K3sPaths.OWN_CONFIGS
+                    + "/90-own.yaml";
     private static final Pattern MARK = Pattern.compile("# hearth-cluster: ([a-z0-9-]+)");
     private static final Pattern VALUE = Pattern.compile("([a-z0-9-]+): \"((?:[^\"\\\\]|\\\\[\"\\\\])*)\"");
     private static final Pattern LIST = Pattern.compile("([a-z0-9-]+): \\[(.*)]");
@@ -49,14 +51,24 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
 
     /** The file. A secret, because a joiner's has the token. */
     public Secret render() {
-        StringBuilder text = new StringBuilder("# hearth-cluster: ").append(cluster).append('\n').append(COMMENT).append('\n');
-        values.forEach((key, value) -> text.append(key).append(": ").append(quote(value)).append('\n'));
-        lists.forEach((key, items) ->
-                text.append(key).append(": [").append(String.join(", ", items.stream().map(K3sConfig::quote).toList())).append("]\n"));
+        StringBuilder text = new StringBuilder("# hearth-cluster: ")
+                .append(cluster)
+                .append('\n')
+                .append(COMMENT)
+                .append('\n');
+        values.forEach((key, value) ->
+                text.append(key).append(": ").append(quote(value)).append('\n'));
+        lists.forEach((key, items) -> text.append(key)
+                .append(": [")
+                .append(String.join(", ", items.stream().map(K3sConfig::quote).toList()))
+                .append("]\n"));
         return Secret.of(text.toString());
     }
 
-    /** Reads what {@link #render} wrote, with whatever comments; empty for anything else, as a file that was edited by hand. */
+    /**
+     * Reads what {@link #render} wrote, with whatever comments; empty for anything else, as a file that was edited by
+     * hand.
+     */
     public static Optional<K3sConfig> parse(String text) {
         List<String> lines = text.lines().toList();
         Matcher mark = MARK.matcher(lines.isEmpty() ? "" : lines.getFirst());
@@ -64,7 +76,9 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
             return Optional.empty();
         }
         K3sConfig config = of(mark.group(1));
-        for (String line : lines.subList(1, lines.size()).stream().filter(line -> !line.startsWith("#")).toList()) {
+        for (String line : lines.subList(1, lines.size()).stream()
+                .filter(line -> !line.startsWith("#"))
+                .toList()) {
             Matcher value = VALUE.matcher(line);
             Matcher list = LIST.matcher(line);
             if (value.matches()) {
@@ -79,8 +93,8 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
     }
 
     /**
-     * The keys whose values are not as {@code wanted} has them. More SANs than wanted are fine: a server that joined later
-     * adds its own to the certificate that all share, so adding a node changes no file on the others.
+     * The keys whose values are not as {@code wanted} has them. More SANs than wanted are fine: a server that joined
+     * later adds its own to the certificate that all share, so adding a node changes no file on the others.
      */
     public List<String> differences(K3sConfig wanted) {
         List<String> keys = new ArrayList<>();

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 public record K3sFlags(SortedMap<String, List<String>> values) {
     /** Lists that k3s also takes with commas (k3s documentation, "k3s server"). */
     private static final Set<String> WITH_COMMAS = Set.of("tls-san", "disable", "node-ip");
+
     private static final Pattern JSON_TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
 
     public K3sFlags {
@@ -35,7 +36,10 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
         return new K3sFlags(all);
     }
 
-    /** Of the Node's annotation {@code k3s.io/node-args}: the command line and the files of a k3s that runs, secrets blanked out (k3s#3290). */
+    /**
+     * Of the Node's annotation {@code k3s.io/node-args}: the command line and the files of a k3s that runs, secrets
+     * blanked out (k3s#3290).
+     */
     public static K3sFlags ofAnnotation(String json) {
         List<String> words = new ArrayList<>();
         Matcher text = JSON_TEXT.matcher(json);
@@ -52,9 +56,12 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
             String word = words.get(i);
             if (word.startsWith("--")) {
                 int equals = word.indexOf('=');
-                boolean follows = equals < 0 && i + 1 < words.size() && !words.get(i + 1).startsWith("--");
+                boolean follows =
+                        equals < 0 && i + 1 < words.size() && !words.get(i + 1).startsWith("--");
                 String value = equals > 0 ? word.substring(equals + 1) : follows ? words.get(++i) : "true";
-                found.computeIfAbsent(equals > 0 ? word.substring(2, equals) : word.substring(2), key -> new ArrayList<>()).add(value);
+                found.computeIfAbsent(
+                                equals > 0 ? word.substring(2, equals) : word.substring(2), key -> new ArrayList<>())
+                        .add(value);
             }
         }
         return new K3sFlags(found);
@@ -86,7 +93,11 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
     private Set<String> set(String key) {
         List<String> all = values.getOrDefault(key, List.of());
         return WITH_COMMAS.contains(key)
-                ? all.stream().flatMap(value -> Arrays.stream(value.split(","))).map(String::strip).filter(value -> !value.isEmpty()).collect(Collectors.toSet())
+                ? all.stream()
+                        .flatMap(value -> Arrays.stream(value.split(",")))
+                        .map(String::strip)
+                        .filter(value -> !value.isEmpty())
+                        .collect(Collectors.toSet())
                 : new HashSet<>(all);
     }
 }

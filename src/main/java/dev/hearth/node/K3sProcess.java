@@ -22,8 +22,14 @@ import java.util.regex.Pattern;
  * @param otherConfig what K3S_CONFIG_FILE says in the unit's environment
  * @param certified until when its own certificates hold; empty when it has none yet
  */
-public record K3sProcess(Optional<Long> started, Map<String, Long> written, List<String> dropIns, K3sFlags command, String unit,
-        Optional<String> otherConfig, Optional<Instant> certified) {
+public record K3sProcess(
+        Optional<Long> started,
+        Map<String, Long> written,
+        List<String> dropIns,
+        K3sFlags command,
+        String unit,
+        Optional<String> otherConfig,
+        Optional<Instant> certified) {
     /** As {@code systemctl show -p ExecStart} has it. */
     private static final Pattern ARGUMENTS = Pattern.compile("argv\\[]=(.*?) ;");
 
@@ -35,12 +41,21 @@ public record K3sProcess(Optional<Long> started, Map<String, Long> written, List
     static K3sProcess parse(String node, String output) throws ProblemException {
         Survey survey = Survey.parse(node, output);
         Map<String, Long> written = new TreeMap<>();
-        survey.words("written").stream().filter(words -> words.length == 2 && words[0].matches("[0-9]{1,18}"))
+        survey.words("written").stream()
+                .filter(words -> words.length == 2 && words[0].matches("[0-9]{1,18}"))
                 .forEach(words -> written.put(words[1], Long.valueOf(words[0])));
         Matcher arguments = ARGUMENTS.matcher(survey.one("exec").orElse(""));
-        K3sFlags command = arguments.find() ? K3sFlags.ofWords(Arrays.asList(arguments.group(1).split(" +"))) : K3sFlags.none();
-        return new K3sProcess(survey.number("started").map(Double::longValue), written, survey.all("drop").stream().sorted().toList(), command,
-                survey.one("unit").orElse("systemd"), survey.one("env"), survey.one("certificate").flatMap(K3sCertificate::end));
+        K3sFlags command = arguments.find()
+                ? K3sFlags.ofWords(Arrays.asList(arguments.group(1).split(" +")))
+                : K3sFlags.none();
+        return new K3sProcess(
+                survey.number("started").map(Double::longValue),
+                written,
+                survey.all("drop").stream().sorted().toList(),
+                command,
+                survey.one("unit").orElse("systemd"),
+                survey.one("env"),
+                survey.one("certificate").flatMap(K3sCertificate::end));
     }
 
     /** Whether a file was written after k3s began: k3s has not read it as it is. */

@@ -15,6 +15,7 @@ final class LockCommands {
             cat -- "$1"
             exit 45
             """;
+
     private static final String LOOK = """
             set -eu
             [ -e "$1" ] || exit 0
@@ -33,6 +34,7 @@ final class LockCommands {
             ln -- "$t" "$1" 2>/dev/null && exit 0
             [ -e "$1" ] || exit 1
             """ + TELL;
+
     private static final String KEEP = """
             grep -qxF -- "id=$2" "$1" 2>/dev/null || exit 45
             touch -c -- "$1"
@@ -57,7 +59,9 @@ final class LockCommands {
     /** Makes the lock, or ends with {@link #TAKEN} and says {@code quiet=SECONDS} and what stands in it. */
     static RemoteCommand take(String path, RunLock lock) {
         Secret text = Secret.of(lock.text());
-        return RemoteCommand.script("take-lock", TAKE, path, NodeCommands.length(text)).asRoot().withInput(text);
+        return RemoteCommand.script("take-lock", TAKE, path, NodeCommands.length(text))
+                .asRoot()
+                .withInput(text);
     }
 
     /** Ends with {@link #TAKEN} and says the same as {@link #take} when there is a lock; makes none. */

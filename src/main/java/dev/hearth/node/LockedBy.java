@@ -15,7 +15,9 @@ public record LockedBy(RunLock lock, Duration quiet) {
     /** Of the answer to {@link LockCommands#take}; what cannot be read counts as somebody's. */
     static LockedBy parse(String answer) {
         String first = answer.lines().findFirst().orElse("");
-        Duration quiet = first.matches("quiet=[0-9]{1,9}") ? Duration.ofSeconds(Long.parseLong(first.substring(6))) : Duration.ZERO;
+        Duration quiet = first.matches("quiet=[0-9]{1,9}")
+                ? Duration.ofSeconds(Long.parseLong(first.substring(6)))
+                : Duration.ZERO;
         return new LockedBy(RunLock.parse(answer).orElseGet(RunLock::unreadable), quiet);
     }
 

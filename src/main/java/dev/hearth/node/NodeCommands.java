@@ -9,18 +9,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The commands that Hearth gives a node, by name. Those of snapshots, of mends and of the run's lock stand in {@link SnapshotCommands},
- * {@link dev.hearth.node.mend.MendCommands} and {@link LockCommands}, and an upload's with its adapter. Whoever plays a node (practice,
- * tests) answers these names and arguments and never reads the scripts.
+ * The commands that Hearth gives a node, by name. Those of snapshots, of mends and of the run's lock stand in
+ * {@link SnapshotCommands}, {@link dev.hearth.node.mend.MendCommands} and {@link LockCommands}, and an upload's with
+ * its adapter. Whoever plays a node (practice, tests) answers these names and arguments and never reads the scripts.
  */
 public final class NodeCommands {
-    /** Exit code of {@link #readFile}, {@link #sumOfFile}, {@link #stampOfFile} and {@link #k3sVersion} for a file that is not there. */
+    /**
+     * Exit code of {@link #readFile}, {@link #sumOfFile}, {@link #stampOfFile} and {@link #k3sVersion} for a file that
+     * is not there.
+     */
     public static final int ABSENT = 44;
 
     private static final String READ = "[ -e \"$1\" ] || exit 44; cat -- \"$1\"";
     private static final String SUM = "[ -e \"$1\" ] || exit 44; sha256sum -- \"$1\" | cut -d ' ' -f 1";
     /** As the survey says it. */
     private static final String STAMP = "[ -e \"$1\" ] || exit 44; stat -c '%d %i %s %y %z' -- \"$1\"";
+
     private static final String VERSION = "[ -x \"$1\" ] || exit 44; \"$1\" --version | awk 'NR == 1 {print $3}'";
     private static final String WRITE = """
             set -eu
@@ -43,6 +47,7 @@ public final class NodeCommands {
             systemctl reset-failed "$1" 2>/dev/null || true
             systemctl start --no-block "$1"
             """;
+
     private static final String RESTART = """
             systemctl reset-failed "$1" 2>/dev/null || true
             systemctl restart --no-block "$1"
@@ -68,7 +73,10 @@ public final class NodeCommands {
             printf '[Service]\\nRestart=no\\n' > "/run/systemd/system/$1.service.d/hearth.conf"
             systemctl daemon-reload
             """;
-    /** Disabled as well: without its data it must not begin a cluster of its own. The data is put aside as k3s does it. $1 the unit */
+    /**
+     * Disabled as well: without its data it must not begin a cluster of its own. The data is put aside as k3s does it.
+     * $1 the unit
+     */
     private static final String RESIGN = """
             set -eu
             systemctl disable "$1" 2>/dev/null || true
@@ -77,6 +85,7 @@ public final class NodeCommands {
             if [ -d "$d/etcd" ]; then mv "$d/etcd" "$d/etcd-old-$(date +%s)"; fi
             sync "$d" || sync
             """;
+
     private static final String RECALL = """
             f="/run/systemd/system/$1.service.d/hearth.conf"
             if [ -e "$f" ]; then rm -f "$f" && systemctl daemon-reload; fi
@@ -96,7 +105,10 @@ public final class NodeCommands {
         return survey("", vip, addresses, urls);
     }
 
-    /** What a node is and what stands on it but k3s's version, of {@link #survey}; writes nothing, not even to try the disk. */
+    /**
+     * What a node is and what stands on it but k3s's version, of {@link #survey}; writes nothing, not even to try the
+     * disk.
+     */
     public static RemoteCommand facts(Ipv4 vip) {
         return survey("brief", vip, List.of(), List.of());
     }
@@ -107,7 +119,8 @@ public final class NodeCommands {
      * @param addresses to ask for first, by a packet each; about 2 s
      */
     public static RemoteCommand lan(List<Ipv4> addresses) {
-        return RemoteCommand.script("survey", Scripts.TEXT, "", joined(addresses), "", K3sPaths.DATA, "lan").within(Duration.ofSeconds(15));
+        return RemoteCommand.script("survey", Scripts.TEXT, "", joined(addresses), "", K3sPaths.DATA, "lan")
+                .within(Duration.ofSeconds(15));
     }
 
     private static String joined(List<Ipv4> addresses) {
@@ -115,22 +128,36 @@ public final class NodeCommands {
     }
 
     private static RemoteCommand survey(String extent, Ipv4 vip, List<Ipv4> addresses, List<String> urls) {
-        return RemoteCommand.script("survey", Scripts.TEXT, vip.toString(), joined(addresses), String.join(" ", urls), K3sPaths.DATA, extent)
+        return RemoteCommand.script(
+                        "survey",
+                        Scripts.TEXT,
+                        vip.toString(),
+                        joined(addresses),
+                        String.join(" ", urls),
+                        K3sPaths.DATA,
+                        extent)
                 .asRoot()
                 .within(Duration.ofSeconds(30));
     }
 
     /**
-     * Listens and knocks on the ports that nodes need of one another; all nodes run it at the same time, for 1.5 s at the most.
-     * Ends with 127 where there is no perl. {@link Survey#parse} reads the answer: {@code mesh=ADDRESS PROTO PORT ok|refused|timeout|unreachable},
-     * {@code mesh.mtu=ADDRESS BYTES ok|lost}, {@code mesh.busy=PROTO PORT}.
+     * Listens and knocks on the ports that nodes need of one another; all nodes run it at the same time, for 1.5 s at
+     * the most. Ends with 127 where there is no perl. {@link Survey#parse} reads the answer: {@code mesh=ADDRESS PROTO
+     * PORT ok|refused|timeout|unreachable}, {@code mesh.mtu=ADDRESS BYTES ok|lost}, {@code mesh.busy=PROTO PORT}.
      *
      * @param callers {@code proto:port:address} of each knock to expect
      * @param knocks the same of each to make
      * @param mtu of the interface, bytes
      */
     public static RemoteCommand mesh(List<String> callers, List<String> knocks, int mtu) {
-        return RemoteCommand.of("mesh", "perl", "-e", Scripts.MESH, String.join(" ", callers), String.join(" ", knocks), String.valueOf(mtu))
+        return RemoteCommand.of(
+                        "mesh",
+                        "perl",
+                        "-e",
+                        Scripts.MESH,
+                        String.join(" ", callers),
+                        String.join(" ", knocks),
+                        String.valueOf(mtu))
                 .asRoot()
                 .within(Duration.ofSeconds(10));
     }
@@ -155,7 +182,9 @@ public final class NodeCommands {
      * @param mode octal permissions as {@code 0600}
      */
     public static RemoteCommand writeFile(String path, String mode, Secret content) {
-        return RemoteCommand.script("write-file", WRITE, path, mode, length(content)).asRoot().withInput(content);
+        return RemoteCommand.script("write-file", WRITE, path, mode, length(content))
+                .asRoot()
+                .withInput(content);
     }
 
     /** In bytes, sent along so that the script can tell an input that a broken connection cut from a whole one. */
@@ -178,7 +207,10 @@ public final class NodeCommands {
         return RemoteCommand.script("k3s-process", Scripts.PROCESS, unit).asRoot();
     }
 
-    /** Starts without waiting: k3s is Type=notify without a timeout, so waiting could last for ever (docs/facts.md, k3s: starting). */
+    /**
+     * Starts without waiting: k3s is Type=notify without a timeout, so waiting could last for ever (docs/facts.md, k3s:
+     * starting).
+     */
     public static RemoteCommand startUnit(String unit) {
         return RemoteCommand.script("start-unit", START, unit).asRoot();
     }
@@ -198,39 +230,56 @@ public final class NodeCommands {
      * @param lines how many at the most
      */
     public static RemoteCommand journal(String unit, int lines) {
-        return RemoteCommand.script("read-journal", JOURNAL, unit, String.valueOf(lines)).asRoot();
+        return RemoteCommand.script("read-journal", JOURNAL, unit, String.valueOf(lines))
+                .asRoot();
     }
 
     /**
-     * Runs k3s's own installer from standard input, so that it leaves no file: units, links and the uninstall script, no
-     * download and no start.
+     * Runs k3s's own installer from standard input, so that it leaves no file: units, links and the uninstall script,
+     * no download and no start.
      *
      * @param kind {@code server} or {@code agent}
      */
     public static RemoteCommand installK3s(String kind, Secret installer) {
-        return RemoteCommand.of("install-k3s", "env", "INSTALL_K3S_SKIP_DOWNLOAD=true", "INSTALL_K3S_SKIP_START=true",
-                        "INSTALL_K3S_SKIP_SELINUX_RPM=true", "sh", "-s", "-", kind)
+        return RemoteCommand.of(
+                        "install-k3s",
+                        "env",
+                        "INSTALL_K3S_SKIP_DOWNLOAD=true",
+                        "INSTALL_K3S_SKIP_START=true",
+                        "INSTALL_K3S_SKIP_SELINUX_RPM=true",
+                        "sh",
+                        "-s",
+                        "-",
+                        kind)
                 .asRoot()
                 .withInput(installer)
                 .within(Duration.ofMinutes(2));
     }
 
-    /** Prints the MAC address that answers for an address, even when its owner drops pings; nothing when nobody does. */
+    /**
+     * Prints the MAC address that answers for an address, even when its owner drops pings; nothing when nobody does.
+     */
     public static RemoteCommand neighbour(Ipv4 address) {
         return RemoteCommand.script("neighbour", NEIGHBOUR, address.toString()).asRoot();
     }
 
     /** Names of the images that the node's containerd has, a line each. */
     public static RemoteCommand images() {
-        return RemoteCommand.of("list-images", "k3s", "ctr", "-n", "k8s.io", "images", "ls", "-q").asRoot();
+        return RemoteCommand.of("list-images", "k3s", "ctr", "-n", "k8s.io", "images", "ls", "-q")
+                .asRoot();
     }
 
     /** By the way that the kubelet goes, so with the mirrors of registries.yaml. */
     public static RemoteCommand pullImage(String image) {
-        return RemoteCommand.of("pull-image", "k3s", "crictl", "pull", image).asRoot().within(Duration.ofMinutes(10));
+        return RemoteCommand.of("pull-image", "k3s", "crictl", "pull", image)
+                .asRoot()
+                .within(Duration.ofMinutes(10));
     }
 
-    /** k3s goes on, but once it ends it starts no more: a server whose etcd member was removed would otherwise join again by itself. */
+    /**
+     * k3s goes on, but once it ends it starts no more: a server whose etcd member was removed would otherwise join
+     * again by itself.
+     */
     public static RemoteCommand retire(String unit) {
         return RemoteCommand.script("retire", RETIRE, unit).asRoot();
     }
@@ -247,27 +296,36 @@ public final class NodeCommands {
 
     /** Ends k3s and all pods of the node for good, and takes the shared address off its interface; files stay. */
     public static RemoteCommand halt(Ipv4 vip) {
-        return RemoteCommand.script("halt", Scripts.UNINSTALL, vip.toString(), "halt").asRoot().within(Duration.ofMinutes(3));
+        return RemoteCommand.script("halt", Scripts.UNINSTALL, vip.toString(), "halt")
+                .asRoot()
+                .within(Duration.ofMinutes(3));
     }
 
     /** As {@link #halt}, and removes k3s, its data and what Hearth wrote. */
     public static RemoteCommand uninstall(Ipv4 vip) {
-        return RemoteCommand.script("uninstall", Scripts.UNINSTALL, vip.toString(), "all").asRoot().within(Duration.ofMinutes(5));
-    }
-
-    /** {@link Survey#parse} reads the answer: {@code left=KIND WHAT} for each thing that k3s, kube-vip or Hearth left. */
-    public static RemoteCommand leftovers(Ipv4 vip) {
-        return RemoteCommand.script("leftovers", Scripts.LEFTOVERS, vip.toString()).asRoot();
+        return RemoteCommand.script("uninstall", Scripts.UNINSTALL, vip.toString(), "all")
+                .asRoot()
+                .within(Duration.ofMinutes(5));
     }
 
     /**
-     * How it stands with all that Hearth can put right; {@link Survey#parse} reads the answer, {@link dev.hearth.node.mend.Mending} judges it.
+     * {@link Survey#parse} reads the answer: {@code left=KIND WHAT} for each thing that k3s, kube-vip or Hearth left.
+     */
+    public static RemoteCommand leftovers(Ipv4 vip) {
+        return RemoteCommand.script("leftovers", Scripts.LEFTOVERS, vip.toString())
+                .asRoot();
+    }
+
+    /**
+     * How it stands with all that Hearth can put right; {@link Survey#parse} reads the answer,
+     * {@link dev.hearth.node.mend.Mending} judges it.
      *
      * @param vip the planned shared address
      * @param own the node's address on the LAN
      */
     public static RemoteCommand mendLook(Ipv4 vip, Ipv4 own) {
-        return RemoteCommand.script("mend-look", Scripts.MEND, vip.toString(), own.toString()).asRoot();
+        return RemoteCommand.script("mend-look", Scripts.MEND, vip.toString(), own.toString())
+                .asRoot();
     }
 
     public static RemoteCommand loadSysctl(String path) {

@@ -40,12 +40,18 @@ public record NodeFacts(String node, Survey survey, Optional<Arch> arch, List<Ad
 
     /** The interface that has the address. */
     public Optional<String> interfaceOf(Ipv4 address) {
-        return addresses.stream().filter(has -> has.address().equals(address)).map(Address::networkInterface).findFirst();
+        return addresses.stream()
+                .filter(has -> has.address().equals(address))
+                .map(Address::networkInterface)
+                .findFirst();
     }
 
     /** The interface of the default route that counts; the kernel lists the one with the lowest metric first. */
     public Optional<String> defaultRoute() {
-        return survey.words("net.route").stream().filter(words -> words.length == 3 && words[0].equals("default")).map(words -> words[2]).findFirst();
+        return survey.words("net.route").stream()
+                .filter(words -> words.length == 3 && words[0].equals("default"))
+                .map(words -> words[2])
+                .findFirst();
     }
 
     /** MAC address that answers for an address on the LAN, as the node's neighbour table has it. */
@@ -63,22 +69,29 @@ public record NodeFacts(String node, Survey survey, Optional<Arch> arch, List<Ad
      */
     public List<Sighting> neighbours(Instant asked) {
         return survey.words("net.seen").stream()
-                .filter(words -> words.length == 3 && words[1].matches("[0-9a-f:]{17}") && words[2].matches("[0-9]{1,7}"))
+                .filter(words ->
+                        words.length == 3 && words[1].matches("[0-9a-f:]{17}") && words[2].matches("[0-9]{1,7}"))
                 .flatMap(words -> Ipv4.parse(words[0]).stream()
-                        .map(address -> new Sighting(address, asked.minusSeconds(Long.parseLong(words[2])), new TreeSet<>(), words[1], "")))
+                        .map(address -> new Sighting(
+                                address, asked.minusSeconds(Long.parseLong(words[2])), new TreeSet<>(), words[1], "")))
                 .toList();
     }
 
     /** The server that gave it an address by DHCP; empty when it does not tell. */
     public Optional<Ipv4> leasedBy(Ipv4 address) {
-        return survey.words("net.lease").stream().filter(words -> words.length == 2 && words[0].equals(address.toString()))
-                .flatMap(words -> Ipv4.parse(words[1]).stream()).findFirst();
+        return survey.words("net.lease").stream()
+                .filter(words -> words.length == 2 && words[0].equals(address.toString()))
+                .flatMap(words -> Ipv4.parse(words[1]).stream())
+                .findFirst();
     }
 
     /** The hardware address of the interface that has this address. */
     public Optional<String> macOf(Ipv4 address) {
-        return interfaceOf(address).flatMap(name -> survey.words("net.link").stream()
-                .filter(words -> words.length > 1 && words[0].equals(name) && words[1].matches("[0-9a-f:]{17}")).map(words -> words[1]).findFirst());
+        return interfaceOf(address)
+                .flatMap(name -> survey.words("net.link").stream()
+                        .filter(words -> words.length > 1 && words[0].equals(name) && words[1].matches("[0-9a-f:]{17}"))
+                        .map(words -> words[1])
+                        .findFirst());
     }
 
     public boolean answersPing(Ipv4 address) {
@@ -110,30 +123,43 @@ public record NodeFacts(String node, Survey survey, Optional<Arch> arch, List<Ad
     }
 
     /**
-     * The address that etcd's members know it by, where the plan has another. After a reset, and until it has started again, that is a loopback one.
+     * The address that etcd's members know it by, where the plan has another. After a reset, and until it has started
+     * again, that is a loopback one.
      */
     public Optional<String> movedFrom(NodeSpec planned) {
-        return planned.adopted() || !k3s().member() ? Optional.empty()
-                : survey.one("old.address").filter(found -> !found.startsWith("127.") && !found.equals(planned.address().toString()));
+        return planned.adopted() || !k3s().member()
+                ? Optional.empty()
+                : survey.one("old.address")
+                        .filter(found -> !found.startsWith("127.")
+                                && !found.equals(planned.address().toString()));
     }
 
     /** MAC addresses of its interfaces. */
     public List<String> macs() {
-        return survey.words("net.link").stream().filter(words -> words.length > 1).map(words -> words[1]).toList();
+        return survey.words("net.link").stream()
+                .filter(words -> words.length > 1)
+                .map(words -> words[1])
+                .toList();
     }
 
     /** Ports that something listens on: protocol, port, program. */
     public List<String[]> ports() {
-        return survey.words("net.port").stream().filter(words -> words.length == 3).toList();
+        return survey.words("net.port").stream()
+                .filter(words -> words.length == 3)
+                .toList();
     }
 
     /** States of kernel modules that k3s needs: loaded, available, missing or unknown. */
     public List<String[]> modules() {
-        return survey.words("os.module").stream().filter(words -> words.length == 2).toList();
+        return survey.words("os.module").stream()
+                .filter(words -> words.length == 2)
+                .toList();
     }
 
     public List<String> controllers() {
-        return survey.one("os.controllers").map(line -> Arrays.asList(line.split(" +"))).orElse(List.of());
+        return survey.one("os.controllers")
+                .map(line -> Arrays.asList(line.split(" +")))
+                .orElse(List.of());
     }
 
     /** @param dynamic whether it came by DHCP */
@@ -142,7 +168,8 @@ public record NodeFacts(String node, Survey survey, Optional<Arch> arch, List<Ad
     /**
      * What was found of an earlier k3s.
      *
-     * @param version of the binary; empty when there is none, and where it was not asked: see {@link NodeShell#k3sVersion}
+     * @param version of the binary; empty when there is none, and where it was not asked: see
+     *     {@link NodeShell#k3sVersion}
      * @param units of k3s and k3s-agent those that there are
      * @param active whether one of them runs
      * @param cluster name of Hearth's cluster in config.yaml, or {@code foreign}; empty when there is no config.yaml
@@ -151,23 +178,37 @@ public record NodeFacts(String node, Survey survey, Optional<Arch> arch, List<Ad
      * @param member whether etcd ran here: when it starts, it is the member that it was
      * @param data whether k3s ever ran
      * @param restore what Hearth's mark says of a restore that has not ended; empty when there is none
-     * @param authority SHA-256 of the certificate that signs its cluster's, as {@link dev.hearth.port.Kubeconfigs#authority}; empty when it never ran
-     * @param election milliseconds after which its config.yaml has etcd elect another leader; empty where it says nothing of it
+     * @param authority SHA-256 of the certificate that signs its cluster's, as
+     *     {@link dev.hearth.port.Kubeconfigs#authority}; empty when it never ran
+     * @param election milliseconds after which its config.yaml has etcd elect another leader; empty where it says
+     *     nothing of it
      */
     public record ExistingK3s(
-            Optional<String> version, List<String> units, boolean active, Optional<String> cluster, Optional<String> name, boolean serverData,
-                    boolean member, boolean data,
-            Optional<RestoreMark> restore, Optional<String> authority, Optional<Integer> election) {
+            Optional<String> version,
+            List<String> units,
+            boolean active,
+            Optional<String> cluster,
+            Optional<String> name,
+            boolean serverData,
+            boolean member,
+            boolean data,
+            Optional<RestoreMark> restore,
+            Optional<String> authority,
+            Optional<Integer> election) {
 
-        /** Whether somebody else, or another cluster of Hearth's, has this node; what Hearth began for this cluster is not foreign. */
+        /**
+         * Whether somebody else, or another cluster of Hearth's, has this node; what Hearth began for this cluster is
+         * not foreign.
+         */
         public boolean foreignTo(String name) {
             boolean ours = cluster.filter(name::equals).isPresent();
             return !ours && (cluster.isPresent() || data || !units.isEmpty());
         }
 
         /**
-         * What the machine is in its cluster, as {@code server node2}, where that is not what the plan has. Neither changes while k3s is there: etcd
-         * and the Node know it by its name, and two units would start on one configuration. What other hands set up is not compared.
+         * What the machine is in its cluster, as {@code server node2}, where that is not what the plan has. Neither
+         * changes while k3s is there: etcd and the Node know it by its name, and two units would start on one
+         * configuration. What other hands set up is not compared.
          */
         public Optional<String> otherwise(NodeSpec planned) {
             String unit = planned.role() == Role.SERVER ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT;

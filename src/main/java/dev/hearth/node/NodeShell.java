@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A node as the recipe speaks to it: questions and changes, each one command; an exit code that is not expected is a problem. */
+/**
+ * A node as the recipe speaks to it: questions and changes, each one command; an exit code that is not expected is a
+ * problem.
+ */
 public final class NodeShell {
     private final String node;
     private final RemoteHost host;
@@ -30,8 +33,10 @@ public final class NodeShell {
         return host;
     }
 
-    public NodeFacts survey(Ipv4 vip, List<Ipv4> addresses, List<String> urls) throws ProblemException, InterruptedException {
-        return NodeFacts.parse(node, done(NodeCommands.survey(vip, addresses, urls)).stdout());
+    public NodeFacts survey(Ipv4 vip, List<Ipv4> addresses, List<String> urls)
+            throws ProblemException, InterruptedException {
+        return NodeFacts.parse(
+                node, done(NodeCommands.survey(vip, addresses, urls)).stdout());
     }
 
     /** As {@link NodeCommands#facts}. */
@@ -45,7 +50,8 @@ public final class NodeShell {
     }
 
     /** What of the mesh works; empty when the node cannot tell. */
-    public Optional<Survey> mesh(List<String> callers, List<String> knocks, int mtu) throws ProblemException, InterruptedException {
+    public Optional<Survey> mesh(List<String> callers, List<String> knocks, int mtu)
+            throws ProblemException, InterruptedException {
         CommandResult result = host.run(NodeCommands.mesh(callers, knocks, mtu));
         return result.ok() ? Optional.of(Survey.parse(node, result.stdout())) : Optional.empty();
     }
@@ -121,7 +127,8 @@ public final class NodeShell {
 
     /** MAC address that answers for an address on the node's LAN. */
     public Optional<String> neighbour(Ipv4 address) throws ProblemException, InterruptedException {
-        return Optional.of(done(NodeCommands.neighbour(address)).stdout().strip()).filter(mac -> !mac.isEmpty());
+        return Optional.of(done(NodeCommands.neighbour(address)).stdout().strip())
+                .filter(mac -> !mac.isEmpty());
     }
 
     /** Takes the lock for a run; who has it, when it is taken. */
@@ -187,7 +194,9 @@ public final class NodeShell {
     private ProblemException failed(RemoteCommand command, CommandResult result) {
         String words = result.stderr().strip();
         if (words.contains("No space left on device")) {
-            return Problem.blocking(ProblemCode.NODE_DISK_FULL, Map.of("host", node, "command", command.name())).detail(words).asException();
+            return Problem.blocking(ProblemCode.NODE_DISK_FULL, Map.of("host", node, "command", command.name()))
+                    .detail(words)
+                    .asException();
         }
         return Problem.blocking(
                         ProblemCode.COMMAND_FAILED,

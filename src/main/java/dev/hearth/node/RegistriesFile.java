@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** {@code /etc/rancher/k3s/registries.yaml}: which endpoints serve an image registry (k3s documentation, "Private Registry Configuration"). */
+/**
+ * {@code /etc/rancher/k3s/registries.yaml}: which endpoints serve an image registry (k3s documentation, "Private
+ * Registry Configuration").
+ */
 public final class RegistriesFile {
     static final String MARK = "# Written by Hearth: mirrors of image registries";
     private static final Pattern MIRROR = Pattern.compile("  \"([^\"]+)\":\\n    endpoint: \\[(.*)]\\n");
@@ -21,7 +24,10 @@ public final class RegistriesFile {
     public static Secret render(SortedMap<String, List<String>> registries) {
         String mirrors = registries.entrySet().stream()
                 .map(entry -> "  \"" + entry.getKey() + "\":\n    endpoint: ["
-                        + entry.getValue().stream().map(endpoint -> '"' + endpoint + '"').collect(Collectors.joining(", ")) + "]\n")
+                        + entry.getValue().stream()
+                                .map(endpoint -> '"' + endpoint + '"')
+                                .collect(Collectors.joining(", "))
+                        + "]\n")
                 .collect(Collectors.joining());
         return Secret.of(MARK + "\nmirrors:" + (mirrors.isEmpty() ? " {}\n" : "\n" + mirrors));
     }
@@ -29,10 +35,16 @@ public final class RegistriesFile {
     /** What a file of {@link #render} says; empty for any other. */
     public static Optional<SortedMap<String, List<String>>> read(String text) {
         SortedMap<String, List<String>> registries = new TreeMap<>();
-        MIRROR.matcher(text).results()
-                .forEach(found -> registries.put(found.group(1), QUOTED.matcher(found.group(2)).results()
-                .map(endpoint -> endpoint.group(1)).toList()));
-        return Optional.of(registries).filter(found -> render(found).revealText().equals(text));
+        MIRROR.matcher(text)
+                .results()
+                .forEach(found -> registries.put(
+                        found.group(1),
+                        QUOTED.matcher(found.group(2))
+                                .results()
+                                .map(endpoint -> endpoint.group(1))
+                                .toList()));
+        return Optional.of(registries)
+                .filter(found -> render(found).revealText().equals(text));
     }
 
     public static boolean ours(String text) {

@@ -6,10 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * What a server keeps of a restore until it has ended: its data is the snapshot's, or none, or nobody knows because its reset was cut short. Without
- * it nothing would tell a server's old data from its new.
+ * What a server keeps of a restore until it has ended: its data is the snapshot's, or none, or nobody knows because its
+ * reset was cut short. Without it nothing would tell a server's old data from its new.
  *
- * @param begun when the restore began: an earlier one to the same snapshot may have left marks, which say nothing of this one
+ * @param begun when the restore began: an earlier one to the same snapshot may have left marks, which say nothing of
+ *     this one
  */
 public record RestoreMark(String snapshot, String state, String begun) {
     private static final String RESETTING = "resetting";

@@ -21,17 +21,24 @@ public record RunLock(String id, String owner, String desk, long process, Instan
     public static final String PATH = "/run/hearth/run.lock";
 
     String text() {
-        return "id=%s\nowner=%s\ndesk=%s\nprocess=%d\nsince=%s\n".formatted(id, owner.replaceAll("\\p{Cntrl}", " "), desk, process, since);
+        return "id=%s\nowner=%s\ndesk=%s\nprocess=%d\nsince=%s\n"
+                .formatted(id, owner.replaceAll("\\p{Cntrl}", " "), desk, process, since);
     }
 
     /** Empty when it is not one of ours, or not whole. */
     static Optional<RunLock> parse(String text) {
         Map<String, String> values = new HashMap<>();
-        text.lines().map(line -> line.split("=", 2)).filter(pair -> pair.length == 2).forEach(pair -> values.put(pair[0], pair[1]));
+        text.lines()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .forEach(pair -> values.put(pair[0], pair[1]));
         try {
             return Optional.of(new RunLock(
-                    required(values, "id"), required(values, "owner"), required(values, "desk"),
-                    Long.parseLong(required(values, "process")), Instant.parse(required(values, "since"))));
+                    required(values, "id"),
+                    required(values, "owner"),
+                    required(values, "desk"),
+                    Long.parseLong(required(values, "process")),
+                    Instant.parse(required(values, "since"))));
         } catch (NumberFormatException | DateTimeParseException e) {
             return Optional.empty();
         }

@@ -7,8 +7,8 @@ import java.time.Duration;
 /** What is said to a server about snapshots of etcd (k3s documentation, "k3s etcd-snapshot"). */
 public final class SnapshotCommands {
     /**
-     * What the server has itself is told too, unless a restore to something else is under way there: it may have half of its data then. $1 their
-     * folder
+     * What the server has itself is told too, unless a restore to something else is under way there: it may have half
+     * of its data then. $1 their folder
      */
     private static final String LIST = """
             echo survey=1
@@ -28,6 +28,7 @@ public final class SnapshotCommands {
             systemctl disable "$1" 2>/dev/null
             systemctl stop "$1"
             """;
+
     private static final String START = """
             set -e
             systemctl enable "$1" 2>/dev/null
@@ -35,8 +36,8 @@ public final class SnapshotCommands {
             systemctl start --no-block "$1"
             """;
     /**
-     * As k3s itself does with the data of the server that it resets; what was begun there for another restore ends first. The mark is whole or
-     * absent, also after a power cut. $1 the mark's path, $2 its text
+     * As k3s itself does with the data of the server that it resets; what was begun there for another restore ends
+     * first. The mark is whole or absent, also after a power cut. $1 the mark's path, $2 its text
      */
     private static final String CLEAR = """
             set -eu
@@ -48,7 +49,10 @@ public final class SnapshotCommands {
             sync "$1.part" || sync
             mv "$1.part" "$1"
             """;
-    /** On the disk before it returns: a mark that came back with the power, after those of the others went, would make them lose their data again. */
+    /**
+     * On the disk before it returns: a mark that came back with the power, after those of the others went, would make
+     * them lose their data again.
+     */
     private static final String FORGET = """
             rm -f -- "$1"
             f=${1%/*}
@@ -64,7 +68,9 @@ public final class SnapshotCommands {
 
     /** k3s adds the node's name and the time. */
     public static RemoteCommand take(String name) {
-        return RemoteCommand.of("take-snapshot", "k3s", "etcd-snapshot", "save", "--name", name).asRoot().within(Duration.ofMinutes(5));
+        return RemoteCommand.of("take-snapshot", "k3s", "etcd-snapshot", "save", "--name", name)
+                .asRoot()
+                .within(Duration.ofMinutes(5));
     }
 
     public static RemoteCommand stop(String unit) {
@@ -76,18 +82,23 @@ public final class SnapshotCommands {
     }
 
     /**
-     * Makes a server that does not run the only member of its cluster, with the content of a snapshot, and leaves a mark.
+     * Makes a server that does not run the only member of its cluster, with the content of a snapshot, and leaves a
+     * mark.
      *
      * @param snapshot its path; empty for what the server has itself
      * @param begun what the mark says until it is done
      */
     public static RemoteCommand reset(String config, String snapshot, String mark, String begun) {
-        return RemoteCommand.script("reset-cluster", Scripts.RESET, config, snapshot, K3sPaths.RESTORE, mark, begun).asRoot().within(Duration.ofMinutes(10));
+        return RemoteCommand.script("reset-cluster", Scripts.RESET, config, snapshot, K3sPaths.RESTORE, mark, begun)
+                .asRoot()
+                .within(Duration.ofMinutes(10));
     }
 
     /** Puts the data of another server aside, and leaves a mark. */
     public static RemoteCommand clear(String mark) {
-        return RemoteCommand.script("clear-etcd", CLEAR, K3sPaths.RESTORE, mark).asRoot().within(Duration.ofMinutes(10));
+        return RemoteCommand.script("clear-etcd", CLEAR, K3sPaths.RESTORE, mark)
+                .asRoot()
+                .within(Duration.ofMinutes(10));
     }
 
     /** Takes the mark away. */

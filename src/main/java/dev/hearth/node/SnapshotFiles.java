@@ -14,14 +14,20 @@ final class SnapshotFiles {
 
     static List<Snapshot> parse(String node, String output) throws ProblemException {
         Survey survey = Survey.parse(node, output);
-        return Stream.concat(survey.words("now").stream().map(words -> read(node, Snapshot.now(node), words)),
-                survey.words("snapshot").stream().filter(words -> words.length == 3 && words[2].matches("[A-Za-z0-9._-]+")).map(words -> read(node, words[2], words)))
-                .flatMap(Optional::stream).toList();
+        return Stream.concat(
+                        survey.words("now").stream().map(words -> read(node, Snapshot.now(node), words)),
+                        survey.words("snapshot").stream()
+                                .filter(words -> words.length == 3 && words[2].matches("[A-Za-z0-9._-]+"))
+                                .map(words -> read(node, words[2], words)))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /** @param words size and time */
     private static Optional<Snapshot> read(String node, String name, String[] words) {
         return words.length > 1 && words[0].matches("[0-9]{1,18}") && words[1].matches("[0-9]{1,12}")
-                ? Optional.of(new Snapshot(node, name, Long.parseLong(words[0]), Instant.ofEpochSecond(Long.parseLong(words[1])))) : Optional.empty();
+                ? Optional.of(new Snapshot(
+                        node, name, Long.parseLong(words[0]), Instant.ofEpochSecond(Long.parseLong(words[1]))))
+                : Optional.empty();
     }
 }

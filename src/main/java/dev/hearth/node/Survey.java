@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The raw answer of a survey: keys to values in the order they came. Read strictly: a cut or foreign answer is a problem. */
+/**
+ * The raw answer of a survey: keys to values in the order they came. Read strictly: a cut or foreign answer is a
+ * problem.
+ */
 public final class Survey {
     private final Map<String, List<String>> values;
 
@@ -22,7 +25,8 @@ public final class Survey {
     /**
      * Reads what the survey script printed.
      *
-     * @throws ProblemException SURVEY_UNREADABLE when anything but the survey was printed (a chatty .bashrc) or its end is missing
+     * @throws ProblemException SURVEY_UNREADABLE when anything but the survey was printed (a chatty .bashrc) or its end
+     *     is missing
      */
     public static Survey parse(String node, String output) throws ProblemException {
         List<String> lines = output.lines().toList();
@@ -38,13 +42,16 @@ public final class Survey {
             if (equals < 1 || !line.substring(0, equals).matches("[a-z0-9.-]+")) {
                 throw unreadable(node, line);
             }
-            values.computeIfAbsent(line.substring(0, equals), key -> new ArrayList<>()).add(line.substring(equals + 1).strip());
+            values.computeIfAbsent(line.substring(0, equals), key -> new ArrayList<>())
+                    .add(line.substring(equals + 1).strip());
         }
         return new Survey(values);
     }
 
     private static ProblemException unreadable(String node, String line) {
-        return Problem.blocking(ProblemCode.SURVEY_UNREADABLE, Map.of("node", node, "found", line.length() > 200 ? line.substring(0, 200) : line))
+        return Problem.blocking(
+                        ProblemCode.SURVEY_UNREADABLE,
+                        Map.of("node", node, "found", line.length() > 200 ? line.substring(0, 200) : line))
                 .retry(Retry.AFTER_FIX)
                 .asException();
     }

@@ -29,12 +29,20 @@ public record Together(List<RemoteCommand> questions, String mark) {
     public RemoteCommand command() {
         StringBuilder script = new StringBuilder();
         for (RemoteCommand question : questions) {
-            script.append(ShellWords.quote(question.words())).append(" </dev/null\n")
-                    .append("printf '\\n%s %s\\n' ").append(mark).append(" $?\n")
-                    .append("printf '\\n%s\\n' ").append(mark).append(" >&2\n");
+            script.append(ShellWords.quote(question.words()))
+                    .append(" </dev/null\n")
+                    .append("printf '\\n%s %s\\n' ")
+                    .append(mark)
+                    .append(" $?\n")
+                    .append("printf '\\n%s\\n' ")
+                    .append(mark)
+                    .append(" >&2\n");
         }
         Duration limit = questions.stream().map(RemoteCommand::timeout).reduce(Duration.ZERO, Duration::plus);
-        return RemoteCommand.of(questions.getFirst().name(), "sh").asRoot().withInput(Secret.of(script.toString())).within(limit);
+        return RemoteCommand.of(questions.getFirst().name(), "sh")
+                .asRoot()
+                .withInput(Secret.of(script.toString()))
+                .within(limit);
     }
 
     /** What each would have said by itself, in their order; of those that were not reached, none. */
@@ -46,7 +54,8 @@ public record Together(List<RemoteCommand> questions, String mark) {
         int from = 0;
         for (int i = 0; i + 1 < out.length && i + 1 < err.length; i++) {
             int end = out[i + 1].indexOf('\n');
-            answers.add(new CommandResult(Integer.parseInt(out[i + 1].substring(0, end)), out[i].substring(from), err[i]));
+            answers.add(
+                    new CommandResult(Integer.parseInt(out[i + 1].substring(0, end)), out[i].substring(from), err[i]));
             from = end + 1;
         }
         return answers;

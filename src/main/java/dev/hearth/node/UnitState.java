@@ -18,7 +18,9 @@ public record UnitState(boolean loaded, boolean enabled, String active, String s
         Map<String, String> values = show.lines()
                 .filter(line -> line.indexOf('=') > 0)
                 .collect(Collectors.toMap(
-                        line -> line.substring(0, line.indexOf('=')), line -> line.substring(line.indexOf('=') + 1), (one, two) -> two));
+                        line -> line.substring(0, line.indexOf('=')),
+                        line -> line.substring(line.indexOf('=') + 1),
+                        (one, two) -> two));
         String restarts = values.getOrDefault("NRestarts", "0");
         return new UnitState(
                 "loaded".equals(values.get("LoadState")),

@@ -15,14 +15,16 @@ import java.util.function.Supplier;
 /** The files of the releases, downloaded once and checked always. */
 public interface Artifacts {
     /**
-     * The versions of a cluster: the mirror's releases.yaml, else the given file, else those that it was built with, else the built-in one.
+     * The versions of a cluster: the mirror's releases.yaml, else the given file, else those that it was built with,
+     * else the built-in one.
      *
      * @throws ProblemException RELEASES_UNREADABLE, MIRROR_UNREACHABLE
      */
     Releases releases(Sources sources) throws ProblemException, InterruptedException;
 
     /**
-     * Where an upgrade leads from there: what the cluster was built with gives way to a built-in list that has anything newer.
+     * Where an upgrade leads from there: what the cluster was built with gives way to a built-in list that has anything
+     * newer.
      *
      * @param own as {@link #releases} says
      */
@@ -53,16 +55,16 @@ public interface Artifacts {
     default void keep(String question, Supplier<String> text) {}
 
     /**
-     * What is known of a file before it comes. Of the network, its length is asked and the release's own checksum file; what nobody tells
-     * is empty, and no failure.
+     * What is known of a file before it comes. Of the network, its length is asked and the release's own checksum file;
+     * what nobody tells is empty, and no failure.
      *
      * @throws ProblemException when the cache or the cluster's sums cannot be read
      */
     Expected expected(Download download) throws ProblemException, InterruptedException;
 
     /**
-     * Bytes that a node pulls for an image, compressed. The registry is asked once and the answer kept; what nobody tells is empty, and no
-     * failure.
+     * Bytes that a node pulls for an image, compressed. The registry is asked once and the answer kept; what nobody
+     * tells is empty, and no failure.
      *
      * @param endpoints that the plan names for the image's registry, asked first
      */

@@ -19,8 +19,8 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Files that are either the old or the new one, whatever happens in between: written beside the target, forced to the disk,
- * moved over it, and the move forced too (rename is atomic by POSIX; the folder's fsync is what makes it last).
+ * Files that are either the old or the new one, whatever happens in between: written beside the target, forced to the
+ * disk, moved over it, and the move forced too (rename is atomic by POSIX; the folder's fsync is what makes it last).
  */
 public final class AtomicFile {
     public static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
@@ -102,10 +102,13 @@ public final class AtomicFile {
 
     /** What a writer that died left behind. */
     private static void sweep(Path folder, String prefix) throws IOException {
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(folder, each -> name(each).startsWith(prefix) && name(each).endsWith(".tmp"))) {
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(
+                folder, each -> name(each).startsWith(prefix) && name(each).endsWith(".tmp"))) {
             for (Path each : left) {
                 // Not one that another Hearth writes at this moment.
-                if (Files.getLastModifiedTime(each).toInstant().isBefore(Instant.now().minus(STALE))) {
+                if (Files.getLastModifiedTime(each)
+                        .toInstant()
+                        .isBefore(Instant.now().minus(STALE))) {
                     Files.deleteIfExists(each);
                 }
             }
@@ -124,7 +127,9 @@ public final class AtomicFile {
     }
 
     private static FileAttribute<?>[] attributes(Path folder) {
-        return posix(folder) ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER_ONLY)} : new FileAttribute<?>[0];
+        return posix(folder)
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER_ONLY)}
+                : new FileAttribute<?>[0];
     }
 
     private static void move(Path from, Path to) throws IOException {

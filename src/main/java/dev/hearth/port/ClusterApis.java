@@ -21,7 +21,8 @@ public interface ClusterApis {
     String server(Secret kubeconfig) throws ProblemException;
 
     /**
-     * The same kubeconfig as people will use it: server https://address:6443, cluster, user and context called {@code name}.
+     * The same kubeconfig as people will use it: server https://address:6443, cluster, user and context called
+     * {@code name}.
      */
     Secret rewrite(Secret kubeconfig, String address, String name) throws ProblemException;
 }

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Objects of any kind. Calls fail as those of {@link ClusterApi}; a kind that the server does not know (yet) has no objects. */
+/**
+ * Objects of any kind. Calls fail as those of {@link ClusterApi}; a kind that the server does not know (yet) has no
+ * objects.
+ */
 public interface ClusterObjects {
     Optional<LiveObject> get(ObjectRef ref) throws ProblemException, InterruptedException;
 
@@ -14,12 +17,14 @@ public interface ClusterObjects {
      * @param namespace empty for all, and for kinds that have none
      * @param labels a selector as {@code app=x,tier}; empty for all
      */
-    List<LiveObject> list(String apiVersion, String kind, String namespace, String labels) throws ProblemException, InterruptedException;
+    List<LiveObject> list(String apiVersion, String kind, String namespace, String labels)
+            throws ProblemException, InterruptedException;
 
     /**
      * What admission would say: a server-side dry run of an apply.
      *
-     * @throws ProblemException WEBHOOK_SILENT (Retry.SOON) when a webhook is asked and does not answer yet, else as {@link ClusterApi#apply}
+     * @throws ProblemException WEBHOOK_SILENT (Retry.SOON) when a webhook is asked and does not answer yet, else as
+     *     {@link ClusterApi#apply}
      */
     void rehearse(Manifest manifest) throws ProblemException, InterruptedException;
 
@@ -31,7 +36,8 @@ public interface ClusterObjects {
     void annotate(ObjectRef ref, Map<String, String> annotations) throws ProblemException, InterruptedException;
 
     /**
-     * Keeps new pods off a node that leaves ({@code kubectl cordon}), and labels it {@link NodeStatus#LEAVING}; touches nothing else.
+     * Keeps new pods off a node that leaves ({@code kubectl cordon}), and labels it {@link NodeStatus#LEAVING}; touches
+     * nothing else.
      *
      * @throws ProblemException API_REJECTED when there is no such Node
      */
@@ -45,8 +51,8 @@ public interface ClusterObjects {
     void uncordon(String node) throws ProblemException, InterruptedException;
 
     /**
-     * Asks for a pod to be ended, as PodDisruptionBudgets allow it (policy/v1 Eviction); does not wait for its end. One that is not there
-     * is fine.
+     * Asks for a pod to be ended, as PodDisruptionBudgets allow it (policy/v1 Eviction); does not wait for its end. One
+     * that is not there is fine.
      *
      * @throws ProblemException EVICTION_BLOCKED (Retry.SOON) when a budget does not allow it now
      */
@@ -55,6 +61,9 @@ public interface ClusterObjects {
     /** Deletes it, and does not wait for finalizers; one that is not there is fine. */
     void delete(ObjectRef ref) throws ProblemException, InterruptedException;
 
-    /** Deletes it without what its finalizers wait for, where nobody can do that any more; one that is not there is fine. */
+    /**
+     * Deletes it without what its finalizers wait for, where nobody can do that any more; one that is not there is
+     * fine.
+     */
     void deleteAtOnce(ObjectRef ref) throws ProblemException, InterruptedException;
 }

@@ -14,7 +14,9 @@ import java.util.Optional;
 
 /** What Hearth keeps on the desktop of each cluster and draft: a folder each, files 0600, replaced atomically. */
 public interface ClusterStore {
-    /** The drafts and clusters there are, the newest first; what cannot be read is set aside and reported, not listed. */
+    /**
+     * The drafts and clusters there are, the newest first; what cannot be read is set aside and reported, not listed.
+     */
     List<Saved> list() throws ProblemException;
 
     /** What could not be read since Hearth runs and was set aside (STORE_CORRUPT) or left alone (STORE_NEWER). */
@@ -24,8 +26,8 @@ public interface ClusterStore {
     ClusterDraft load(String name) throws ProblemException;
 
     /**
-     * Saves under the draft's name, over what was saved there; an empty name is the one unnamed draft. Blanks around a name do
-     * not count.
+     * Saves under the draft's name, over what was saved there; an empty name is the one unnamed draft. Blanks around a
+     * name do not count.
      */
     void save(ClusterDraft draft) throws ProblemException;
 
@@ -40,15 +42,17 @@ public interface ClusterStore {
      * Saves a draft under its new name; the old name is free then, and whatever was in its folder has come along.
      *
      * @param from what it was saved under so far
-     * @throws ProblemException STORE_NAME_TAKEN when anything is kept under its new name; CLUSTER_NAME_FIXED when a run was
-     *     begun under the old one, because nodes and kubeconfigs know the cluster by it; STORE_MISSING. Nothing is touched then.
+     * @throws ProblemException STORE_NAME_TAKEN when anything is kept under its new name; CLUSTER_NAME_FIXED when a run
+     *     was begun under the old one, because nodes and kubeconfigs know the cluster by it; STORE_MISSING. Nothing is
+     *     touched then.
      */
     void rename(String from, ClusterDraft draft) throws ProblemException;
 
     /** @throws ProblemException CLUSTER_ALREADY_HERE when something is kept under that name */
     default void requireFree(String name) throws ProblemException {
         if (list().stream().anyMatch(saved -> saved.name().strip().equals(name.strip()))) {
-            throw Problem.blocking(ProblemCode.CLUSTER_ALREADY_HERE, Map.of("found", name.strip())).asException();
+            throw Problem.blocking(ProblemCode.CLUSTER_ALREADY_HERE, Map.of("found", name.strip()))
+                    .asException();
         }
     }
 
@@ -69,7 +73,10 @@ public interface ClusterStore {
     /** Notes that a run ended ready. */
     void built(String name, Instant at) throws ProblemException;
 
-    /** Notes how a cluster that was built was found; of any other nothing is kept. No look fails for what cannot be written. */
+    /**
+     * Notes how a cluster that was built was found; of any other nothing is kept. No look fails for what cannot be
+     * written.
+     */
     void looked(String name, LastLook look);
 
     /** Notes that the cluster is gone: it stands no more, however often it was built. */

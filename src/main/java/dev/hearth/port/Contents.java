@@ -35,7 +35,9 @@ final class Contents {
         };
     }
 
-    /** SHA-256 as 64 hex digits, of kind, length and content of every part in order: no two trees are the same bytes. */
+    /**
+     * SHA-256 as 64 hex digits, of kind, length and content of every part in order: no two trees are the same bytes.
+     */
     static String sum(Map<String, Object> content) {
         MessageDigest digest = KnownSums.sha256();
         add(digest, content);

@@ -3,7 +3,10 @@ package dev.hearth.port;
 
 import java.util.Optional;
 
-/** What the user's desktop does for a program that works while nobody looks at it. May take a second; quiet where a desktop has no such thing. */
+/**
+ * What the user's desktop does for a program that works while nobody looks at it. May take a second; quiet where a
+ * desktop has no such thing.
+ */
 public interface DesktopSession {
     /**
      * Keeps the computer from falling asleep until it is closed, or until this program has ended in whatever way.

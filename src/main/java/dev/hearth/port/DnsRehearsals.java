@@ -18,21 +18,28 @@ public interface DnsRehearsals {
     String LABEL = "_hearth-rehearsal";
 
     /**
-     * Creates a TXT record, waits until every authoritative server shows it, and removes it, also when it fails or is interrupted.
-     * What an earlier rehearsal left behind is removed first.
+     * Creates a TXT record, waits until every authoritative server shows it, and removes it, also when it fails or is
+     * interrupted. What an earlier rehearsal left behind is removed first.
      *
      * @param watcher hears of every look, on the caller's thread
-     * @throws ProblemException what the provider refuses ({@link DnsApi}); DNS_NOT_DELEGATED, DNS_NOT_SEEN, DNS_CAA_FORBIDS
+     * @throws ProblemException what the provider refuses ({@link DnsApi}); DNS_NOT_DELEGATED, DNS_NOT_SEEN,
+     *     DNS_CAA_FORBIDS
      */
     Rehearsed rehearse(Rehearsal rehearsal, Watcher watcher) throws ProblemException, InterruptedException;
 
     /**
-     * @param authority the CA by its name in CAA records, as {@code letsencrypt.org}; null: those records are not judged
+     * @param authority the CA by its name in CAA records, as {@code letsencrypt.org}; null: those records are not
+     *     judged
      * @param limit how long a record may take to every server
      * @param every pause between two looks
      */
     record Rehearsal(
-            DnsProvider provider, Secret credential, String domain, @Nullable String authority, Duration limit, Duration every) {
+            DnsProvider provider,
+            Secret credential,
+            String domain,
+            @Nullable String authority,
+            Duration limit,
+            Duration every) {
         public String name() {
             return LABEL + "." + domain;
         }
@@ -53,21 +60,30 @@ public interface DnsRehearsals {
 
         @Override
         public String toString() {
-            return server.name() + (after == null ? " -" : String.format(Locale.ROOT, " after %.1f s", after.toMillis() / 1000.0));
+            return server.name()
+                    + (after == null ? " -" : String.format(Locale.ROOT, " after %.1f s", after.toMillis() / 1000.0));
         }
     }
 
     /**
      * @param leftovers records of earlier rehearsals that were removed
-     * @param split DNS_SPLIT_HORIZON when the desktop's resolver answers otherwise than the authoritative servers; null when it agrees
+     * @param split DNS_SPLIT_HORIZON when the desktop's resolver answers otherwise than the authoritative servers; null
+     *     when it agrees
      * @param open whether public resolvers answer from here; false also where only the home may know the domain
      */
-    record Rehearsed(DnsApi.DnsZone zone, List<Sight> sights, int leftovers, @Nullable Problem split, boolean open) {
+    record Rehearsed(
+            DnsApi.DnsZone zone,
+            List<Sight> sights,
+            int leftovers,
+            @Nullable Problem split,
+            boolean open) {
         public Rehearsed {
             sights = List.copyOf(sights);
         }
 
-        /** Whether cert-manager is to ask public resolvers: a router may begin to answer for the domain long after this. */
+        /**
+         * Whether cert-manager is to ask public resolvers: a router may begin to answer for the domain long after this.
+         */
         public boolean asksWorld() {
             return split != null || open;
         }

@@ -10,14 +10,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One repository. Every call fails with a problem: GIT_UNREACHABLE, GIT_REFUSED (key or token), GIT_MISSING, GIT_HOST_KEY_UNKNOWN,
- * GIT_HOST_KEY_CHANGED, GIT_READ_ONLY, GIT_MOVED (somebody pushed meanwhile; Retry.SOON).
+ * One repository. Every call fails with a problem: GIT_UNREACHABLE, GIT_REFUSED (key or token), GIT_MISSING,
+ * GIT_HOST_KEY_UNKNOWN, GIT_HOST_KEY_CHANGED, GIT_READ_ONLY, GIT_MOVED (somebody pushed meanwhile; Retry.SOON).
  */
 public interface GitRemote extends AutoCloseable {
     /** The branches with their commits; empty for a repository without any. */
     SortedMap<String, String> heads() throws ProblemException, InterruptedException;
 
-    /** The files of a branch by their paths, as texts in UTF-8, empty ones for what is too long for an object; none when there is no such branch. */
+    /**
+     * The files of a branch by their paths, as texts in UTF-8, empty ones for what is too long for an object; none when
+     * there is no such branch.
+     */
     SortedMap<String, String> files(String branch) throws ProblemException, InterruptedException;
 
     /**
@@ -48,12 +51,19 @@ public interface GitRemote extends AutoCloseable {
      * @param remove paths to remove
      * @return the commit that the branch is at
      */
-    String commit(String branch, Map<String, String> put, List<String> remove, String message) throws ProblemException, InterruptedException;
+    String commit(String branch, Map<String, String> put, List<String> remove, String message)
+            throws ProblemException, InterruptedException;
 
-    /** The public half of the key, for pasting at the host, as {@code ssh-ed25519 AAAA... hearth home}; empty with tokens and folders. */
+    /**
+     * The public half of the key, for pasting at the host, as {@code ssh-ed25519 AAAA... hearth home}; empty with
+     * tokens and folders.
+     */
     Optional<String> publicKey() throws ProblemException;
 
-    /** What Argo CD needs to read it, as the data of its repository Secret: url, type, sshPrivateKey or username and password. */
+    /**
+     * What Argo CD needs to read it, as the data of its repository Secret: url, type, sshPrivateKey or username and
+     * password.
+     */
     Map<String, Secret> readCredential() throws ProblemException;
 
     /** The host's key in known_hosts form as it was pinned; empty when it is not spoken to over SSH. */

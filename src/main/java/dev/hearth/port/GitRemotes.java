@@ -10,7 +10,8 @@ public interface GitRemotes {
     /**
      * Asks nothing of the network yet.
      *
-     * @param folder of the cluster, for a working copy, a deploy key that is made when none is given, and pinned host keys
+     * @param folder of the cluster, for a working copy, a deploy key that is made when none is given, and pinned host
+     *     keys
      */
     GitRemote open(GitTarget target, Path folder) throws ProblemException;
 }

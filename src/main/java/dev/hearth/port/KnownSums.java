@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sums (SHA-256, 64 hex digits) over questions whose answer was yes and can never become another: the question holds all that it depends
- * on. Asking again costs seconds that nobody needs to wait; losing a sum costs that time once. Safe from any thread.
+ * Sums (SHA-256, 64 hex digits) over questions whose answer was yes and can never become another: the question holds
+ * all that it depends on. Asking again costs seconds that nobody needs to wait; losing a sum costs that time once. Safe
+ * from any thread.
  */
 public interface KnownSums {
     boolean holds(String sum);
@@ -24,7 +25,8 @@ public interface KnownSums {
         MessageDigest digest = sha256();
         for (String part : parts) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
-            digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
+            digest.update(
+                    ByteBuffer.allocate(Integer.BYTES).putInt(bytes.length).array());
             digest.update(bytes);
         }
         return HexFormat.of().formatHex(digest.digest());

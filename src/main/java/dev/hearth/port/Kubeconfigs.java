@@ -40,7 +40,10 @@ public interface Kubeconfigs {
         }
     }
 
-    /** As {@link #merge}, into the one in a cluster's folder; and into the user's own where that has it too: nobody else would renew it there. */
+    /**
+     * As {@link #merge}, into the one in a cluster's folder; and into the user's own where that has it too: nobody else
+     * would renew it there.
+     */
     default void renew(Path own, String name, Secret kubeconfig) throws ProblemException {
         boolean merged = merged(own, name);
         merge(own, name, kubeconfig);
@@ -62,19 +65,30 @@ public interface Kubeconfigs {
         try {
             return Secret.of(Files.readAllBytes(file));
         } catch (IOException e) {
-            throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", file.toString())).detail(String.valueOf(e.getMessage())).asException();
+            throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", file.toString()))
+                    .detail(String.valueOf(e.getMessage()))
+                    .asException();
         }
     }
 
     /**
-     * Who signs the certificates of the cluster that a whole kubeconfig is for: clusters of the same name differ by that.
+     * Who signs the certificates of the cluster that a whole kubeconfig is for: clusters of the same name differ by
+     * that.
      *
      * @return SHA-256 of its certificate; empty when there is no such file, or none in it
      */
     default Optional<String> authority(Path file) {
         try {
-            return load(file).revealText().lines().map(String::strip).filter(line -> line.startsWith("certificate-authority-data:")).findFirst()
-                    .map(line -> Base64.getDecoder().decode(line.substring(line.indexOf(':') + 1).replace("\"", "").strip()))
+            return load(file)
+                    .revealText()
+                    .lines()
+                    .map(String::strip)
+                    .filter(line -> line.startsWith("certificate-authority-data:"))
+                    .findFirst()
+                    .map(line -> Base64.getDecoder()
+                            .decode(line.substring(line.indexOf(':') + 1)
+                                    .replace("\"", "")
+                                    .strip()))
                     .map(certificate -> HexFormat.of().formatHex(sha256(certificate)));
         } catch (ProblemException | IllegalArgumentException e) {
             return Optional.empty();
@@ -105,7 +119,9 @@ public interface Kubeconfigs {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(String.valueOf(e.getMessage())).asException();
+            throw Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                    .detail(String.valueOf(e.getMessage()))
+                    .asException();
         }
     }
 }

@@ -24,41 +24,60 @@ public record LiveObject(ObjectRef ref, Map<String, Object> content) {
 
     /** The text, number or boolean at the path of keys, as text. */
     public Optional<String> text(String... path) {
-        return value(path).filter(found -> !(found instanceof Map) && !(found instanceof List)).map(String::valueOf);
+        return value(path)
+                .filter(found -> !(found instanceof Map) && !(found instanceof List))
+                .map(String::valueOf);
     }
 
     /** The number at the path; 0 when there is none. */
     public long number(String... path) {
-        return value(path).filter(Number.class::isInstance).map(found -> ((Number) found).longValue()).orElse(0L);
+        return value(path)
+                .filter(Number.class::isInstance)
+                .map(found -> ((Number) found).longValue())
+                .orElse(0L);
     }
 
     /** The mappings of the list at the path; empty when there is none. */
     public List<LiveObject> items(String... path) {
         List<LiveObject> items = new ArrayList<>();
-        value(path).filter(List.class::isInstance).ifPresent(found -> ((List<?>) found).forEach(item -> {
-            if (item instanceof Map<?, ?> map) {
-                items.add(new LiveObject(ref, copy(map)));
-            }
-        }));
+        value(path)
+                .filter(List.class::isInstance)
+                .ifPresent(found -> ((List<?>) found).forEach(item -> {
+                    if (item instanceof Map<?, ?> map) {
+                        items.add(new LiveObject(ref, copy(map)));
+                    }
+                }));
         return items;
     }
 
     /** The texts of the list at the path; empty when there is none. */
     public List<String> words(String... path) {
-        return value(path).filter(List.class::isInstance).map(found -> ((List<?>) found).stream().map(String::valueOf).toList()).orElse(List.of());
+        return value(path)
+                .filter(List.class::isInstance)
+                .map(found -> ((List<?>) found).stream().map(String::valueOf).toList())
+                .orElse(List.of());
     }
 
     /** The texts of a mapping, as labels, annotations and data. */
     public Map<String, String> texts(String... path) {
         Map<String, String> texts = new LinkedHashMap<>();
-        value(path).filter(Map.class::isInstance).ifPresent(found -> ((Map<?, ?>) found).forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value))));
+        value(path)
+                .filter(Map.class::isInstance)
+                .ifPresent(found -> ((Map<?, ?>) found)
+                        .forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value))));
         return texts;
     }
 
     /** @param type as {@code Ready} */
     public Optional<Condition> condition(String type) {
-        return items("status", "conditions").stream().filter(each -> each.text("type").filter(type::equals).isPresent()).findFirst()
-                .map(each -> new Condition(type, each.text("status").orElse("Unknown"), each.text("reason").orElse(""), each.text("message").orElse(""),
+        return items("status", "conditions").stream()
+                .filter(each -> each.text("type").filter(type::equals).isPresent())
+                .findFirst()
+                .map(each -> new Condition(
+                        type,
+                        each.text("status").orElse("Unknown"),
+                        each.text("reason").orElse(""),
+                        each.text("message").orElse(""),
                         each.number("observedGeneration")));
     }
 
@@ -70,30 +89,45 @@ public record LiveObject(ObjectRef ref, Map<String, Object> content) {
         return number("metadata", "generation");
     }
 
-    /** Whether its last change came after that of the other, in the same cluster (Kubernetes API concepts, "Resource versions"). */
+    /**
+     * Whether its last change came after that of the other, in the same cluster (Kubernetes API concepts, "Resource
+     * versions").
+     */
     public boolean changedAfter(LiveObject other) {
         return revision() > other.revision();
     }
 
     private long revision() {
-        return text("metadata", "resourceVersion").filter(text -> text.matches("[0-9]{1,18}")).map(Long::valueOf).orElse(0L);
+        return text("metadata", "resourceVersion")
+                .filter(text -> text.matches("[0-9]{1,18}"))
+                .map(Long::valueOf)
+                .orElse(0L);
     }
 
     /** What tells a workload's pods, as labels are asked for; empty when it names none. */
     public String selector() {
-        return new TreeMap<>(texts("spec", "selector", "matchLabels")).entrySet().stream().map(entry -> entry.getKey() + "=" + entry.getValue())
-                .collect(Collectors.joining(","));
+        return new TreeMap<>(texts("spec", "selector", "matchLabels"))
+                .entrySet().stream()
+                        .map(entry -> entry.getKey() + "=" + entry.getValue())
+                        .collect(Collectors.joining(","));
     }
 
     public Optional<Instant> created() {
         return text("metadata", "creationTimestamp").map(Instant::parse);
     }
 
-    /** For a Deployment, StatefulSet or DaemonSet; nothing is updated while its controller has not seen the newest template. */
+    /**
+     * For a Deployment, StatefulSet or DaemonSet; nothing is updated while its controller has not seen the newest
+     * template.
+     */
     public RolloutStatus rollout() {
         boolean seen = number("status", "observedGeneration") >= generation();
         boolean daemons = ref.kind().equals("DaemonSet");
-        long wanted = daemons ? number("status", "desiredNumberScheduled") : value("spec", "replicas").map(found -> number("spec", "replicas")).orElse(1L);
+        long wanted = daemons
+                ? number("status", "desiredNumberScheduled")
+                : value("spec", "replicas")
+                        .map(found -> number("spec", "replicas"))
+                        .orElse(1L);
         long updated = number("status", daemons ? "updatedNumberScheduled" : "updatedReplicas");
         long ready = number("status", daemons ? "numberReady" : "readyReplicas");
         return new RolloutStatus((int) wanted, seen ? (int) updated : 0, (int) ready);
@@ -130,7 +164,8 @@ public record LiveObject(ObjectRef ref, Map<String, Object> content) {
 
         @Override
         public String toString() {
-            return type + "=" + status + (reason.isEmpty() ? "" : " " + reason) + (message.isEmpty() ? "" : ": " + message);
+            return type + "=" + status + (reason.isEmpty() ? "" : " " + reason)
+                    + (message.isEmpty() ? "" : ": " + message);
         }
     }
 }

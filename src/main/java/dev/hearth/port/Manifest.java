@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Kubernetes object as it is applied and as it stands in Git. It is written when it is asked for as text: the large ones of upstream
- * mostly are in the cluster already and never are. Two are equal when their names and texts are.
+ * A Kubernetes object as it is applied and as it stands in Git. It is written when it is asked for as text: the large
+ * ones of upstream mostly are in the cluster already and never are. Two are equal when their names and texts are.
  */
 public final class Manifest {
     private final ObjectRef ref;
@@ -19,7 +19,11 @@ public final class Manifest {
     private volatile @Nullable String sum;
     private volatile @Nullable Map<String, Object> read;
 
-    private Manifest(ObjectRef ref, @Nullable Map<String, Object> content, Function<Map<String, Object>, String> writer, @Nullable String text) {
+    private Manifest(
+            ObjectRef ref,
+            @Nullable Map<String, Object> content,
+            Function<Map<String, Object>, String> writer,
+            @Nullable String text) {
         this.ref = ref;
         this.content = content;
         this.writer = writer;
@@ -42,7 +46,8 @@ public final class Manifest {
      * @param content as it is now; later changes of the map are not seen
      * @param writer the same text for the same content
      */
-    public static Manifest of(ObjectRef ref, Map<String, Object> content, Function<Map<String, Object>, String> writer) {
+    public static Manifest of(
+            ObjectRef ref, Map<String, Object> content, Function<Map<String, Object>, String> writer) {
         return new Manifest(ref, Contents.copy(content), writer, null);
     }
 
@@ -75,7 +80,10 @@ public final class Manifest {
         return known;
     }
 
-    /** Says what it is as shortly as that can be said (64 hex digits): the same for the same content, made in the same way. */
+    /**
+     * Says what it is as shortly as that can be said (64 hex digits): the same for the same content, made in the same
+     * way.
+     */
     public String sum() {
         String known = sum;
         if (known == null) {

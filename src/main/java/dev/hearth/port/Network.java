@@ -39,7 +39,9 @@ public interface Network {
         return Duration.ZERO;
     }
 
-    /** The desktop's own addresses that it has by DHCP, and who gave them; empty where the system does not tell a user. */
+    /**
+     * The desktop's own addresses that it has by DHCP, and who gave them; empty where the system does not tell a user.
+     */
     List<Lease> leases();
 
     /** The host name of an address, by reverse DNS; empty when none is known in time. */
@@ -49,8 +51,8 @@ public interface Network {
     record Neighbour(Ipv4 address, String mac) {}
 
     /**
-     * Asks a web server at an address for a page by a host's name, as a browser would once DNS is set up. Whatever certificate is shown
-     * is taken and reported; nothing secret goes over it.
+     * Asks a web server at an address for a page by a host's name, as a browser would once DNS is set up. Whatever
+     * certificate is shown is taken and reported; nothing secret goes over it.
      *
      * @return empty when nothing that speaks HTTP answered in time
      */
@@ -88,7 +90,11 @@ public interface Network {
     }
 
     /** @param gateway of the default route through it; null when it is not known */
-    record Interface(String name, Ipv4 address, Cidr subnet, @Nullable Ipv4 gateway) {}
+    record Interface(
+            String name,
+            Ipv4 address,
+            Cidr subnet,
+            @Nullable Ipv4 gateway) {}
 
     /** @param rtt time to connect or to be refused; null when nothing came back */
     record Reach(State state, @Nullable Duration rtt) {

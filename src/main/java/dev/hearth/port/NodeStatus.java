@@ -13,7 +13,11 @@ import java.util.Map;
  * @param labels with {@code node-role.kubernetes.io/control-plane} on servers
  */
 public record NodeStatus(
-        String name, Map<String, String> conditions, List<String> internalIps, String kubeletVersion, Map<String, String> labels) {
+        String name,
+        Map<String, String> conditions,
+        List<String> internalIps,
+        String kubeletVersion,
+        Map<String, String> labels) {
     /** Label of a node that pods are kept off for its removal; who cordons one by hand sets none. */
     public static final String LEAVING = "hearth.dev/leaving";
 

@@ -13,8 +13,8 @@ public interface PlanFiles {
      * Reads as much as can be read.
      *
      * @return the draft, and a problem at its field for each unknown key and each wrong type
-     * @throws ProblemException PLAN_FILE_UNREADABLE (missing, no YAML at all, tabs, larger than 1 MiB, newer schema), with line
-     *     and column where there are any
+     * @throws ProblemException PLAN_FILE_UNREADABLE (missing, no YAML at all, tabs, larger than 1 MiB, newer schema),
+     *     with line and column where there are any
      */
     Read read(Path file) throws ProblemException;
 
@@ -28,8 +28,8 @@ public interface PlanFiles {
     void write(ClusterDraft draft, Path file) throws ProblemException;
 
     /**
-     * Writes other nodes into a plan file; everything else stays. A node that is in the file by its name stays as it stands there; what was
-     * decided about one that goes, goes with it.
+     * Writes other nodes into a plan file; everything else stays. A node that is in the file by its name stays as it
+     * stands there; what was decided about one that goes, goes with it.
      *
      * @return whether people's comments could be kept
      * @throws ProblemException as {@link #read} and {@link #write}

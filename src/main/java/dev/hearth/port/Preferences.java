@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param data where clusters are kept; empty for the system's usual place
  */
 public record Preferences(Look look, Language language, Movement movement, Optional<Path> data, ProxyChoice proxy) {
-    public static final Preferences USUAL = new Preferences(Look.SYSTEM, Language.SYSTEM, Movement.SYSTEM, Optional.empty(), ProxyChoice.SYSTEM);
+    public static final Preferences USUAL =
+            new Preferences(Look.SYSTEM, Language.SYSTEM, Movement.SYSTEM, Optional.empty(), ProxyChoice.SYSTEM);
 
     /** The theme. */
     public enum Look {

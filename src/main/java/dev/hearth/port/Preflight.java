@@ -40,18 +40,27 @@ public interface Preflight {
         }
 
         /**
-         * What concerns a newcomer: the cluster, itself, and the ways to it, which are found by whoever takes them. The others were looked at when they
-         * were built, and have to be got into.
+         * What concerns a newcomer: the cluster, itself, and the ways to it, which are found by whoever takes them. The
+         * others were looked at when they were built, and have to be got into.
          */
         public List<Finding> about(String newcomer) {
-            return findings.stream().filter(finding -> finding.node().isEmpty() || finding.node().equals(newcomer) || finding.names(newcomer)
-                    || (finding.check().equals("ssh") && finding.status() == Status.BLOCKING)).toList();
+            return findings.stream()
+                    .filter(finding -> finding.node().isEmpty()
+                            || finding.node().equals(newcomer)
+                            || finding.names(newcomer)
+                            || (finding.check().equals("ssh") && finding.status() == Status.BLOCKING))
+                    .toList();
         }
 
-        /** Findings that stop the build: blocking ones, and should-fix ones that are not accepted; but none that Hearth is to put right. */
+        /**
+         * Findings that stop the build: blocking ones, and should-fix ones that are not accepted; but none that Hearth
+         * is to put right.
+         */
         public List<Finding> open(Decisions decisions) {
-            return findings.stream().filter(finding -> !finding.mended(decisions))
-                    .filter(finding -> finding.status() == Status.BLOCKING || (finding.status() == Status.SHOULD_FIX && !finding.accepted(decisions)))
+            return findings.stream()
+                    .filter(finding -> !finding.mended(decisions))
+                    .filter(finding -> finding.status() == Status.BLOCKING
+                            || (finding.status() == Status.SHOULD_FIX && !finding.accepted(decisions)))
                     .toList();
         }
     }
@@ -66,7 +75,14 @@ public interface Preflight {
      * @param offers all of which together put it right; empty when Hearth cannot
      * @param busy planned addresses that somebody has, when it is about these
      */
-    record Finding(String check, String node, Status status, String found, @Nullable Problem problem, List<Offer> offers, List<Ipv4> busy) {
+    record Finding(
+            String check,
+            String node,
+            Status status,
+            String found,
+            @Nullable Problem problem,
+            List<Offer> offers,
+            List<Ipv4> busy) {
         private static final Set<String> WAYS = Set.of("net.mesh", "net.mesh.ports", "net.mtu.path");
 
         public Finding {
@@ -82,7 +98,10 @@ public interface Preflight {
             return new Finding(check, node, status, found, problem, others, busy);
         }
 
-        /** Whether it is of the way to that node: such a finding lists nodes that are not reached, each with what did not get there. */
+        /**
+         * Whether it is of the way to that node: such a finding lists nodes that are not reached, each with what did
+         * not get there.
+         */
         boolean names(String other) {
             return WAYS.contains(check) && Stream.of(found.split(", ")).anyMatch(part -> part.startsWith(other + " "));
         }
@@ -97,9 +116,14 @@ public interface Preflight {
             return (node.isEmpty() ? "cluster" : node) + "/" + check;
         }
 
-        /** What the user accepts when they accept it: itself, or each machine at a planned address, which the network map asks about too. */
+        /**
+         * What the user accepts when they accept it: itself, or each machine at a planned address, which the network
+         * map asks about too.
+         */
         public List<String> accepts() {
-            return busy.isEmpty() ? List.of(id()) : busy.stream().map(Decisions::own).toList();
+            return busy.isEmpty()
+                    ? List.of(id())
+                    : busy.stream().map(Decisions::own).toList();
         }
 
         public boolean accepted(Decisions decisions) {
@@ -133,7 +157,14 @@ public interface Preflight {
      * @param open ports that answered, as {@code 6443/tcp}
      * @param shut ports that are needed and did not
      */
-    record Link(String from, String to, Optional<Double> rttMillis, Optional<Integer> lostPercent, Optional<Integer> mtu, boolean whole, List<String> open,
+    record Link(
+            String from,
+            String to,
+            Optional<Double> rttMillis,
+            Optional<Integer> lostPercent,
+            Optional<Integer> mtu,
+            boolean whole,
+            List<String> open,
             List<String> shut) {
         public Link {
             open = List.copyOf(open);

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 public record ProxyChoice(Kind kind, String host, int port) {
     /** What the system or the environment names. */
     public static final ProxyChoice SYSTEM = new ProxyChoice(Kind.SYSTEM, "", 0);
+
     public static final ProxyChoice NONE = new ProxyChoice(Kind.NONE, "", 0);
     private static final int MOST = 65_535;
     private static final Pattern OWN = Pattern.compile("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+]):(\\d{1,5})");
@@ -31,9 +32,11 @@ public record ProxyChoice(Kind kind, String host, int port) {
         return switch (text.strip()) {
             case "system" -> Optional.of(SYSTEM);
             case "none" -> Optional.of(NONE);
-            default -> own.matches() ? Optional.of(new ProxyChoice(Kind.OWN, own.group(1), Integer.parseInt(own.group(2))))
-                    .filter(found -> found.port() > 0 && found.port() <= MOST)
-                    : Optional.empty();
+            default ->
+                own.matches()
+                        ? Optional.of(new ProxyChoice(Kind.OWN, own.group(1), Integer.parseInt(own.group(2))))
+                                .filter(found -> found.port() > 0 && found.port() <= MOST)
+                        : Optional.empty();
         };
     }
 

@@ -19,13 +19,24 @@ import java.util.stream.Stream;
 public record PublicKey(String type, String base64) {
     /** Best first; the signatures that are offered for each (RSA with SHA-1 is not among them). */
     private static final List<String> ALGORITHMS = List.of(
-            "ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "rsa-sha2-512", "rsa-sha2-256");
+            "ssh-ed25519",
+            "ecdsa-sha2-nistp256",
+            "ecdsa-sha2-nistp384",
+            "ecdsa-sha2-nistp521",
+            "rsa-sha2-512",
+            "rsa-sha2-256");
 
-    /** What to ask a server for, separated by commas: the types that are pinned first, so that one with several keys shows the known one. */
+    /**
+     * What to ask a server for, separated by commas: the types that are pinned first, so that one with several keys
+     * shows the known one.
+     */
     public static String algorithms(Collection<PublicKey> pinned) {
-        Map<Boolean, List<String>> known = ALGORITHMS.stream().collect(Collectors.partitioningBy(
-                algorithm -> pinned.stream().anyMatch(key -> key.type().equals(algorithm.startsWith("rsa-") ? "ssh-rsa" : algorithm))));
-        return Stream.of(true, false).flatMap(first -> known.getOrDefault(first, List.of()).stream()).collect(Collectors.joining(","));
+        Map<Boolean, List<String>> known = ALGORITHMS.stream()
+                .collect(Collectors.partitioningBy(algorithm -> pinned.stream()
+                        .anyMatch(key -> key.type().equals(algorithm.startsWith("rsa-") ? "ssh-rsa" : algorithm))));
+        return Stream.of(true, false)
+                .flatMap(first -> known.getOrDefault(first, List.of()).stream())
+                .collect(Collectors.joining(","));
     }
 
     /** @param blob as sent by the machine: a length of 4 bytes, the type, the numbers */
@@ -34,13 +45,16 @@ public record PublicKey(String type, String base64) {
         if (length < 1 || blob[0] != 0 || blob[1] != 0 || length > blob.length - 4) {
             throw new IllegalArgumentException("not a public key");
         }
-        return new PublicKey(new String(blob, 4, length, StandardCharsets.US_ASCII), Base64.getEncoder().encodeToString(blob));
+        return new PublicKey(
+                new String(blob, 4, length, StandardCharsets.US_ASCII),
+                Base64.getEncoder().encodeToString(blob));
     }
 
     /** As {@code ssh-keygen -lf} prints it: SHA256 and base64 without padding. */
     public String fingerprint() {
         try {
-            byte[] sum = MessageDigest.getInstance("SHA-256").digest(Base64.getDecoder().decode(base64));
+            byte[] sum = MessageDigest.getInstance("SHA-256")
+                    .digest(Base64.getDecoder().decode(base64));
             return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(sum);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);

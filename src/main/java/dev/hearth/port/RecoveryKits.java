@@ -8,7 +8,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Recovery kits on the desktop: one file each, encrypted with age (scrypt, a passphrase), which {@code age -d} opens. */
+/**
+ * Recovery kits on the desktop: one file each, encrypted with age (scrypt, a passphrase), which {@code age -d} opens.
+ */
 public interface RecoveryKits {
     /** The file in it that holds the cluster's plan. */
     String PLAN = "plan.yaml";
@@ -34,12 +36,14 @@ public interface RecoveryKits {
 
     /**
      * @return what is in it; empty when there is no file
-     * @throws ProblemException KIT_PASSPHRASE_WRONG; KIT_UNREADABLE when it is none; KIT_DAMAGED when it begins as one and is cut short or changed
+     * @throws ProblemException KIT_PASSPHRASE_WRONG; KIT_UNREADABLE when it is none; KIT_DAMAGED when it begins as one
+     *     and is cut short or changed
      */
     Optional<Opened> open(Path file, Secret passphrase) throws ProblemException, InterruptedException;
 
     /** As {@link #open}: names and contents alone. */
-    default Optional<Map<String, Secret>> read(Path file, Secret passphrase) throws ProblemException, InterruptedException {
+    default Optional<Map<String, Secret>> read(Path file, Secret passphrase)
+            throws ProblemException, InterruptedException {
         return open(file, passphrase).map(Opened::files);
     }
 

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A command for a machine: words, never a line. The adapter quotes each word; a script is a constant of ours that gets
- * what varies as its arguments $1, $2 ... . Words are logged, so no secret is ever one of them: secrets go by {@code input}.
+ * what varies as its arguments $1, $2 ... . Words are logged, so no secret is ever one of them: secrets go by
+ * {@code input}.
  *
  * @param name what it is to people, logs and the practice homelab, in kebab-case: {@code survey}, {@code start-k3s}
  * @param words the program and its arguments; for a script {@code sh -c SCRIPT hearth ARGUMENT...}
@@ -18,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param timeout after which it is ended
  */
 public record RemoteCommand(
-        String name, List<String> words, boolean root, @Nullable Secret input, Duration timeout) {
+        String name,
+        List<String> words,
+        boolean root,
+        @Nullable Secret input,
+        Duration timeout) {
     private static final Duration USUAL = Duration.ofSeconds(60);
 
     public RemoteCommand {
@@ -50,7 +55,8 @@ public record RemoteCommand(
 
     /** The arguments of a script, or all words but the first. */
     public List<String> arguments() {
-        boolean script = words.size() > 3 && words.get(0).equals("sh") && words.get(1).equals("-c");
+        boolean script =
+                words.size() > 3 && words.get(0).equals("sh") && words.get(1).equals("-c");
         return words.subList(script ? 4 : 1, words.size());
     }
 

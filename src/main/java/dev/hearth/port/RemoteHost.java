@@ -19,7 +19,9 @@ public interface RemoteHost {
      */
     CommandResult run(RemoteCommand command) throws ProblemException, InterruptedException;
 
-    /** Says what will be asked soon, for whoever can ask it together with the next question. Nothing has to come of it. */
+    /**
+     * Says what will be asked soon, for whoever can ask it together with the next question. Nothing has to come of it.
+     */
     default void expect(List<RemoteCommand> questions) {}
 
     /**
@@ -27,8 +29,8 @@ public interface RemoteHost {
      *
      * @param target absolute path; its folder is made (0755) when missing
      * @param mode octal permissions as {@code 0755}
-     * @throws ProblemException DISK_FULL, UPLOAD_SOURCE_DAMAGED (the file here has not that sum), UPLOAD_CORRUPT (Retry.SOON), SSH_CONNECTION_LOST
-     *     ...
+     * @throws ProblemException DISK_FULL, UPLOAD_SOURCE_DAMAGED (the file here has not that sum), UPLOAD_CORRUPT
+     *     (Retry.SOON), SSH_CONNECTION_LOST ...
      */
     void upload(Path source, String target, String mode, String sha256, Transfer transfer)
             throws ProblemException, InterruptedException;

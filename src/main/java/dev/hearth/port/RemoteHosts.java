@@ -12,8 +12,8 @@ public interface RemoteHosts extends AutoCloseable {
     /**
      * Connects, or gives the connection that there is; a lost one is made again.
      *
-     * @throws ProblemException SSH_UNREACHABLE, SSH_REFUSED, SSH_HOST_KEY_UNKNOWN, SSH_HOST_KEY_CHANGED, SSH_AUTH_FAILED,
-     *     SSH_KEY_UNREADABLE, SSH_PASSPHRASE_WRONG ...
+     * @throws ProblemException SSH_UNREACHABLE, SSH_REFUSED, SSH_HOST_KEY_UNKNOWN, SSH_HOST_KEY_CHANGED,
+     *     SSH_AUTH_FAILED, SSH_KEY_UNREADABLE, SSH_PASSPHRASE_WRONG ...
      */
     RemoteHost connect(SshAccess access) throws ProblemException, InterruptedException;
 
@@ -21,9 +21,10 @@ public interface RemoteHosts extends AutoCloseable {
      * Looks at a private key on this desktop without using it.
      *
      * @return whether a passphrase locks it
-     * @throws ProblemException SSH_KEY_UNREADABLE, with what is wrong as {@code code}: {@code missing}, {@code denied}, {@code folder}, {@code
-     *     empty}, {@code public}, {@code certificate}, {@code token} (a hardware token has it), {@code lock} (locked in a way that Hearth cannot
-     *     open), {@code dsa}, {@code format}; without one when the disk fails
+     * @throws ProblemException SSH_KEY_UNREADABLE, with what is wrong as {@code code}: {@code missing}, {@code denied},
+     *     {@code folder}, {@code empty}, {@code public}, {@code certificate}, {@code token} (a hardware token has it),
+     *     {@code lock} (locked in a way that Hearth cannot open), {@code dsa}, {@code format}; without one when the
+     *     disk fails
      */
     boolean locked(SshAccess.Login.KeyFile key) throws ProblemException;
 
@@ -49,8 +50,8 @@ public interface RemoteHosts extends AutoCloseable {
     }
 
     /**
-     * Whether a person waits for the answers, as at first. While nobody does, no machine is told a password again that it has refused: a look that
-     * repeats itself would lock the account.
+     * Whether a person waits for the answers, as at first. While nobody does, no machine is told a password again that
+     * it has refused: a look that repeats itself would lock the account.
      */
     default void attended(boolean yes) {}
 

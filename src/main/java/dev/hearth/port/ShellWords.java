@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The only place that makes a shell line. The line is read by the user's login shell on the machine, so a word is written
- * such that sh, bash, zsh, ksh and fish all read it back as it was: in single quotes, with quotes and backslashes outside of
- * them (fish treats a backslash inside as an escape).
+ * The only place that makes a shell line. The line is read by the user's login shell on the machine, so a word is
+ * written such that sh, bash, zsh, ksh and fish all read it back as it was: in single quotes, with quotes and
+ * backslashes outside of them (fish treats a backslash inside as an escape).
  */
 public final class ShellWords {
     /** What no shell reads otherwise, wherever it stands behind the command's name. */
@@ -22,9 +22,14 @@ public final class ShellWords {
         return words.stream().map(ShellWords::quote).collect(Collectors.joining(" "));
     }
 
-    /** For people too: only what needs quotes has them. Not for the first word of a line, where {@code a=b} is no word. */
+    /**
+     * For people too: only what needs quotes has them. Not for the first word of a line, where {@code a=b} is no word.
+     */
     public static String readable(Object... words) {
-        return Arrays.stream(words).map(String::valueOf).map(word -> PLAIN.matcher(word).matches() ? word : quote(word)).collect(Collectors.joining(" "));
+        return Arrays.stream(words)
+                .map(String::valueOf)
+                .map(word -> PLAIN.matcher(word).matches() ? word : quote(word))
+                .collect(Collectors.joining(" "));
     }
 
     private static String quote(String word) {

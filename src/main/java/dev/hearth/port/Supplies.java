@@ -19,7 +19,12 @@ import java.util.stream.Stream;
  * @param speed bytes a second, of the last large file that came from the same server; empty when none did
  * @param answer how long the slowest node takes to answer; empty when none could be asked directly
  */
-public record Supplies(List<File> files, SortedMap<String, List<Pull>> images, boolean more, Optional<Long> speed, Optional<Duration> answer) {
+public record Supplies(
+        List<File> files,
+        SortedMap<String, List<Pull>> images,
+        boolean more,
+        Optional<Long> speed,
+        Optional<Duration> answer) {
     public Supplies {
         files = List.copyOf(files);
         images = Collections.unmodifiableSortedMap(new TreeMap<>(images));
@@ -56,7 +61,9 @@ public record Supplies(List<File> files, SortedMap<String, List<Pull>> images, b
 
     /** Bytes that are still to come, of files whose length is known. */
     public long bytes() {
-        return coming().stream().mapToLong(file -> file.expected().size().orElse(0L)).sum();
+        return coming().stream()
+                .mapToLong(file -> file.expected().size().orElse(0L))
+                .sum();
     }
 
     /** Whether the length of every file that is to come is known. */

@@ -11,9 +11,9 @@ import java.util.function.IntConsumer;
 @FunctionalInterface
 public interface Sweep {
     /**
-     * Knocks at a few ports and reads the desktop's table of neighbours; nothing is sent to those who answer. Then asks the nodes whom they
-     * see, who may stand in another part of the network, and which addresses they have by DHCP: only those that answer and that let in
-     * without a word to the user. Takes some seconds for 256 addresses.
+     * Knocks at a few ports and reads the desktop's table of neighbours; nothing is sent to those who answer. Then asks
+     * the nodes whom they see, who may stand in another part of the network, and which addresses they have by DHCP:
+     * only those that answer and that let in without a word to the user. Takes some seconds for 256 addresses.
      *
      * @param nodes as far as they are known
      * @param asked hears how many addresses are done, on other threads

@@ -35,7 +35,10 @@ public final class UserFile {
         try {
             AtomicFile.replace(file, text.getBytes(StandardCharsets.UTF_8), before);
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 

@@ -22,22 +22,34 @@ final class Admission {
      * @param server that was asked for the object, and has to reach the webhook's pod
      * @throws ProblemException WEBHOOK_SILENT; API_REJECTED for a pool that shares an address with another
      */
-    static void ask(Manifest manifest, PracticeCluster cluster, PracticeNode server, Instant now) throws ProblemException {
+    static void ask(Manifest manifest, PracticeCluster cluster, PracticeNode server, Instant now)
+            throws ProblemException {
         ObjectRef ref = manifest.ref();
         ObjectRef webhook = WEBHOOKS.get(ref.apiVersion().replaceAll("/.*", ""));
         boolean astray = cluster.certManager().astray() && ref.apiVersion().startsWith("cert-manager.io/");
         if (astray || (webhook != null && !Controllers.ready(webhook, cluster, now))) {
             throw silent(ref, server, "failed calling webhook: connect: connection refused");
         }
-        if (webhook != null && cluster.pods().place(webhook).filter(pod -> cluster.apart(server, pod)).isPresent()) {
-            throw silent(ref, server,
-                    "failed calling webhook: Post \"https://%s.%s.svc:443/validate?timeout=30s\": context deadline exceeded".formatted(webhook.name(), webhook.namespace()));
+        if (webhook != null
+                && cluster.pods()
+                        .place(webhook)
+                        .filter(pod -> cluster.apart(server, pod))
+                        .isPresent()) {
+            throw silent(
+                    ref,
+                    server,
+                    "failed calling webhook: Post \"https://%s.%s.svc:443/validate?timeout=30s\": context deadline exceeded"
+                            .formatted(webhook.name(), webhook.namespace()));
         }
         PoolWebhook.judge(manifest, cluster);
     }
 
     private static ProblemException silent(ObjectRef ref, PracticeNode server, String words) {
-        return Problem.blocking(ProblemCode.WEBHOOK_SILENT, Map.of("address", server.address().toString(), "object", ref.toString())).detail(words)
-                .retry(Retry.SOON).asException();
+        return Problem.blocking(
+                        ProblemCode.WEBHOOK_SILENT,
+                        Map.of("address", server.address().toString(), "object", ref.toString()))
+                .detail(words)
+                .retry(Retry.SOON)
+                .asException();
     }
 }

@@ -16,13 +16,17 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The played cluster's objects and who applied them: server-side apply with two owners, Hearth and whoever else there is. */
+/**
+ * The played cluster's objects and who applied them: server-side apply with two owners, Hearth and whoever else there
+ * is.
+ */
 final class AppliedObjects {
     private final Map<ObjectRef, Manifest> shown = new LinkedHashMap<>();
     /** What Hearth applied last. */
     private final Map<ObjectRef, Manifest> ours = new LinkedHashMap<>();
     /** Who else wrote to an object last. */
     private final Map<ObjectRef, String> others = new LinkedHashMap<>();
+
     private final Map<ObjectRef, Life> lives = new LinkedHashMap<>();
 
     /** @param generation counts its changes */
@@ -56,7 +60,8 @@ final class AppliedObjects {
 
     /** How long an object has been as it is; empty when it is not there. */
     Optional<Duration> age(ObjectRef ref, Instant now) {
-        return Optional.ofNullable(shown.get(ref)).map(there -> Duration.between(life(ref, now).changed(), now));
+        return Optional.ofNullable(shown.get(ref))
+                .map(there -> Duration.between(life(ref, now).changed(), now));
     }
 
     Applied compare(Manifest manifest) {
@@ -74,10 +79,15 @@ final class AppliedObjects {
     void apply(Manifest manifest, Instant now) throws ProblemException {
         ObjectRef ref = manifest.ref();
         Manifest there = shown.get(ref);
-        boolean differs = there != null && !ours.containsKey(ref) && Trees.differ(Documents.content(there), Documents.content(manifest));
+        boolean differs = there != null
+                && !ours.containsKey(ref)
+                && Trees.differ(Documents.content(there), Documents.content(manifest));
         if (differs) {
-            throw Problem.blocking(ProblemCode.API_CONFLICT, Map.of("object", ref.toString(), "owner", others.getOrDefault(ref, "unknown")))
-                    .retry(Retry.AFTER_FIX).asException();
+            throw Problem.blocking(
+                            ProblemCode.API_CONFLICT,
+                            Map.of("object", ref.toString(), "owner", others.getOrDefault(ref, "unknown")))
+                    .retry(Retry.AFTER_FIX)
+                    .asException();
         }
         keep(there == null ? manifest : result(there, manifest), now);
         ours.put(ref, manifest);
@@ -112,17 +122,25 @@ final class AppliedObjects {
 
     private void keep(Manifest manifest, Instant now) {
         if (!manifest.equals(shown.put(manifest.ref(), manifest))) {
-            lives.compute(manifest.ref(), (ref, life) -> life == null ? new Life(now, now, 1) : new Life(life.created(), now, life.generation() + 1));
+            lives.compute(
+                    manifest.ref(),
+                    (ref, life) -> life == null
+                            ? new Life(now, now, 1)
+                            : new Life(life.created(), now, life.generation() + 1));
         }
     }
 
-    /** What stands there after an apply by force: fields that Hearth does not name any more go, those of others stay. */
+    /**
+     * What stands there after an apply by force: fields that Hearth does not name any more go, those of others stay.
+     */
     private Manifest result(Manifest there, Manifest wanted) {
         Manifest before = ours.get(wanted.ref());
         if (there.equals(wanted) || there.equals(before)) {
             return wanted;
         }
-        Map<String, Object> rest = before == null ? Documents.content(there) : Trees.without(Documents.content(there), Documents.content(before));
+        Map<String, Object> rest = before == null
+                ? Documents.content(there)
+                : Trees.without(Documents.content(there), Documents.content(before));
         Map<String, Object> result = Trees.merged(rest, Documents.content(wanted));
         // the same fields in another order are the same object
         return result.equals(Documents.content(there)) ? there : Documents.manifest(result);

@@ -17,7 +17,8 @@ final class DnsPlay {
     static final List<DnsZone> ZONES = List.of(new DnsZone("Z1", "example.com"), new DnsZone("Z2", "home.example.com"));
     static final NameServer FIRST = new NameServer("ns1.provider.example", Ipv4.of("203.0.113.53"));
     static final NameServer SECOND = new NameServer("ns2.provider.example", Ipv4.of("203.0.113.54"));
-    private static final Map<NameServer, Duration> DELAYS = Map.of(FIRST, Duration.ofSeconds(2), SECOND, Duration.ofSeconds(5));
+    private static final Map<NameServer, Duration> DELAYS =
+            Map.of(FIRST, Duration.ofSeconds(2), SECOND, Duration.ofSeconds(5));
     private final List<Text> texts = new ArrayList<>();
 
     private static final class Text {
@@ -38,7 +39,8 @@ final class DnsPlay {
     }
 
     Optional<DnsZone> zone(String name) {
-        return ZONES.stream().filter(zone -> name.equals(zone.name()) || name.endsWith("." + zone.name()))
+        return ZONES.stream()
+                .filter(zone -> name.equals(zone.name()) || name.endsWith("." + zone.name()))
                 .reduce((one, other) -> other.name().length() > one.name().length() ? other : one);
     }
 
@@ -49,12 +51,17 @@ final class DnsPlay {
     }
 
     void remove(String name, String value, Instant now) {
-        texts.stream().filter(text -> text.name.equals(name) && text.value.equals(value) && text.there(now)).forEach(text -> text.removed = now);
+        texts.stream()
+                .filter(text -> text.name.equals(name) && text.value.equals(value) && text.there(now))
+                .forEach(text -> text.removed = now);
     }
 
     /** As the provider has them. */
     List<String> texts(String name, Instant now) {
-        return texts.stream().filter(text -> text.name.equals(name) && text.there(now)).map(text -> text.value).toList();
+        return texts.stream()
+                .filter(text -> text.name.equals(name) && text.there(now))
+                .map(text -> text.value)
+                .toList();
     }
 
     /** As that server has them by now; none at a server of somebody else. */

@@ -41,12 +41,19 @@ public enum Fault {
     NO_MEMORY_CGROUP,
     /** The second node still has the planned VIP, of an earlier cluster. Only before there is a cluster. */
     OLD_VIP,
-    /** Somebody took the VIP out of the servers' configuration and had their certificate made anew. Only of a cluster that stands. */
+    /**
+     * Somebody took the VIP out of the servers' configuration and had their certificate made anew. Only of a cluster
+     * that stands.
+     */
     SAN_MISSING,
-    /** Somebody switched k3s's own load balancer on at the second node, in a file of their own. Only of a cluster that stands. */
+    /**
+     * Somebody switched k3s's own load balancer on at the second node, in a file of their own. Only of a cluster that
+     * stands.
+     */
     SERVICE_LB_ON,
     /**
-     * Somebody deleted the sealing keys of Sealed Secrets, and the recovery kit is somewhere else; mended, it is back. Only of a cluster that stands.
+     * Somebody deleted the sealing keys of Sealed Secrets, and the recovery kit is somewhere else; mended, it is back.
+     * Only of a cluster that stands.
      */
     SEALING_KEY_LOST,
     /** Nobody has started k3s for ten months, and its own certificates end soon. Only of a cluster that stands. */
@@ -70,11 +77,15 @@ public enum Fault {
             case ACME_RATE_LIMIT -> Set.of(ProblemCode.ACME_RATE_LIMITED);
             case REGISTRY_LIMIT -> Set.of(ProblemCode.IMAGE_RATE_LIMITED);
             case GIT_HOST_KEY_CHANGED -> Set.of(ProblemCode.GIT_HOST_KEY_CHANGED);
-            case CLOCK_OFF -> Set.of(ProblemCode.PREFLIGHT_CLOCK, ProblemCode.PREFLIGHT_TIME_SYNC, ProblemCode.K3S_CLOCK_WRONG);
-            case FIREWALL_8472 -> Set.of(ProblemCode.PREFLIGHT_FIREWALL, ProblemCode.PREFLIGHT_MESH_PORTS, ProblemCode.WEBHOOK_SILENT);
+            case CLOCK_OFF ->
+                Set.of(ProblemCode.PREFLIGHT_CLOCK, ProblemCode.PREFLIGHT_TIME_SYNC, ProblemCode.K3S_CLOCK_WRONG);
+            case FIREWALL_8472 ->
+                Set.of(ProblemCode.PREFLIGHT_FIREWALL, ProblemCode.PREFLIGHT_MESH_PORTS, ProblemCode.WEBHOOK_SILENT);
             case NO_MEMORY_CGROUP -> Set.of(ProblemCode.PREFLIGHT_CGROUP, ProblemCode.K3S_NO_MEMORY_CGROUP);
-            case OLD_VIP -> Set.of(ProblemCode.PREFLIGHT_OLD_VIP, ProblemCode.PREFLIGHT_VIP_TAKEN, ProblemCode.VIP_TAKEN);
-            case NODE_DIES, SLOW_JOIN, WRONG_WEBHOOK, SAN_MISSING, SERVICE_LB_ON, SEALING_KEY_LOST, CERTIFICATES_OLD -> Set.of();
+            case OLD_VIP ->
+                Set.of(ProblemCode.PREFLIGHT_OLD_VIP, ProblemCode.PREFLIGHT_VIP_TAKEN, ProblemCode.VIP_TAKEN);
+            case NODE_DIES, SLOW_JOIN, WRONG_WEBHOOK, SAN_MISSING, SERVICE_LB_ON, SEALING_KEY_LOST, CERTIFICATES_OLD ->
+                Set.of();
         };
     }
 

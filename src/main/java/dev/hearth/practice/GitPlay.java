@@ -27,7 +27,8 @@ final class GitPlay {
     }
 
     String commit(String branch, Map<String, String> put, List<String> remove, Instant now) {
-        SortedMap<String, String> files = new TreeMap<>(head(branch).map(Head::files).orElse(new TreeMap<>()));
+        SortedMap<String, String> files =
+                new TreeMap<>(head(branch).map(Head::files).orElse(new TreeMap<>()));
         SortedMap<String, String> before = new TreeMap<>(files);
         files.putAll(put);
         files.keySet().removeAll(remove);
@@ -35,7 +36,9 @@ final class GitPlay {
             return heads.get(branch).commit();
         }
         // not of the contents: what is sealed is other bytes each time, and pictures of practice are to stay the same
-        String commit = Sums.of(("commit " + ++commits + files.keySet()).getBytes(java.nio.charset.StandardCharsets.UTF_8)).substring(0, 40);
+        String commit = Sums.of(
+                        ("commit " + ++commits + files.keySet()).getBytes(java.nio.charset.StandardCharsets.UTF_8))
+                .substring(0, 40);
         heads.put(branch, new Head(commit, files, now));
         return commit;
     }

@@ -8,8 +8,14 @@ import java.util.List;
 
 /** What halting and removing k3s does to a played machine, and what is left there before. */
 final class K3sRemoval {
-    private static final List<String> FILES = List.of(K3sPaths.BINARY, K3sPaths.CONFIG, K3sPaths.REGISTRIES, K3sPaths.KUBECONFIG, K3sPaths.TOKEN,
-            K3sPaths.AGENT_TOKEN, K3sPaths.SYSCTL);
+    private static final List<String> FILES = List.of(
+            K3sPaths.BINARY,
+            K3sPaths.CONFIG,
+            K3sPaths.REGISTRIES,
+            K3sPaths.KUBECONFIG,
+            K3sPaths.TOKEN,
+            K3sPaths.AGENT_TOKEN,
+            K3sPaths.SYSCTL);
     private final World world;
     private final PracticeNode node;
 
@@ -44,10 +50,13 @@ final class K3sRemoval {
         if (!node.service().unit().isEmpty()) {
             say(text, "file /etc/systemd/system/" + node.service().unit() + ".service");
         }
-        Ipv4.parse(vip).flatMap(address -> world.cluster().kubeVip().announcer(address, now)).filter(node::equals)
+        Ipv4.parse(vip)
+                .flatMap(address -> world.cluster().kubeVip().announcer(address, now))
+                .filter(node::equals)
                 .ifPresent(holder -> say(text, "address " + vip + "/32 eth0"));
         if (node.data()) {
-            List.of("file /var/lib/rancher/k3s", "interface cni0", "interface flannel.1", "chains 42 of iptables-save").forEach(each -> say(text, each));
+            List.of("file /var/lib/rancher/k3s", "interface cni0", "interface flannel.1", "chains 42 of iptables-save")
+                    .forEach(each -> say(text, each));
         }
         return text.append("end=ok\n").toString();
     }

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * k3s on one machine, as systemd sees it: it starts, asks the server that it joins, and is started again every 5 s while that
- * fails (Restart=always, RestartSec=5s in k3s's unit).
+ * k3s on one machine, as systemd sees it: it starts, asks the server that it joins, and is started again every 5 s
+ * while that fails (Restart=always, RestartSec=5s in k3s's unit).
  */
 final class K3sService {
     private static final Duration RESTART = Duration.ofSeconds(5);
@@ -37,10 +37,12 @@ final class K3sService {
     private boolean enabled;
     /** With which it was last started. */
     private K3sFlags flags = K3sFlags.none();
+
     private String command = "server";
     private String version = "";
     /** Whether it is started again when it ends by itself. */
     private boolean tireless = true;
+
     private PlayedCertificate certificate = PlayedCertificate.NONE;
 
     private enum Phase {
@@ -178,20 +180,30 @@ final class K3sService {
 
     String show(String name) {
         boolean ours = name.equals(unit);
-        String active = !ours ? "inactive" : switch (phase) {
-            case STOPPED -> "inactive";
-            case STARTING, RESTARTING -> "activating";
-            case RUNNING -> "active";
-        };
-        String sub = !ours ? "dead" : switch (phase) {
-            case STOPPED -> "dead";
-            case STARTING -> "start";
-            case RESTARTING -> "auto-restart";
-            case RUNNING -> "running";
-        };
-        return "LoadState=%s\nUnitFileState=%s\nActiveState=%s\nSubState=%s\nResult=%s\nNRestarts=%d\nActiveEnterTimestamp=%s\n".formatted(
-                ours ? "loaded" : "not-found", ours ? (enabled ? "enabled" : "disabled") : "", active, sub, phase == Phase.RESTARTING ? "exit-code" : "success",
-                ours ? restarts : 0, ours && running() ? since : "");
+        String active = !ours
+                ? "inactive"
+                : switch (phase) {
+                    case STOPPED -> "inactive";
+                    case STARTING, RESTARTING -> "activating";
+                    case RUNNING -> "active";
+                };
+        String sub = !ours
+                ? "dead"
+                : switch (phase) {
+                    case STOPPED -> "dead";
+                    case STARTING -> "start";
+                    case RESTARTING -> "auto-restart";
+                    case RUNNING -> "running";
+                };
+        return "LoadState=%s\nUnitFileState=%s\nActiveState=%s\nSubState=%s\nResult=%s\nNRestarts=%d\nActiveEnterTimestamp=%s\n"
+                .formatted(
+                        ours ? "loaded" : "not-found",
+                        ours ? (enabled ? "enabled" : "disabled") : "",
+                        active,
+                        sub,
+                        phase == Phase.RESTARTING ? "exit-code" : "success",
+                        ours ? restarts : 0,
+                        ours && running() ? since : "");
     }
 
     List<String> journal(int lines) {
@@ -235,7 +247,10 @@ final class K3sService {
         log("level=info msg=\"Starting k3s\"");
     }
 
-    /** A machine that neither asks to join nor is a member begins a cluster; a second one is not this cluster's business. */
+    /**
+     * A machine that neither asks to join nor is a member begins a cluster; a second one is not this cluster's
+     * business.
+     */
     private void run(Instant now, boolean joined) {
         phase = Phase.RUNNING;
         since = now;
@@ -269,39 +284,55 @@ final class K3sService {
             return Optional.of("invalid configuration file");
         }
         if (MendPlay.has(world, node, Fault.NO_MEMORY_CGROUP)) {
-            return Optional.of("failed to find memory cgroup (v2), you may need to add \\\"cgroup_memory=1 cgroup_enable=memory\\\" to your linux cmdline");
+            return Optional.of(
+                    "failed to find memory cgroup (v2), you may need to add \\\"cgroup_memory=1 cgroup_enable=memory\\\" to your linux cmdline");
         }
         PracticeCluster cluster = world.cluster();
         if (server() && node.etcd() && !cluster.member(node)) {
-            return Optional.of("etcd: the member has been permanently removed from the cluster; data-dir used by this member must be removed");
+            return Optional.of(
+                    "etcd: the member has been permanently removed from the cluster; data-dir used by this member must be removed");
         }
         if (!joining()) {
             return Optional.empty();
         }
         String server = config.get().values().getOrDefault("server", "");
-        if (Ipv4.parse(server.replaceAll("https://|:[0-9]+$", "")).flatMap(address -> cluster.answering(address, now)).isEmpty()) {
-            return Optional.of("failed to get CA certs: Get \\\"" + server + "/cacerts\\\": dial tcp: connect: connection refused");
+        if (Ipv4.parse(server.replaceAll("https://|:[0-9]+$", ""))
+                .flatMap(address -> cluster.answering(address, now))
+                .isEmpty()) {
+            return Optional.of("failed to get CA certs: Get \\\"" + server
+                    + "/cacerts\\\": dial tcp: connect: connection refused");
         }
         if (MendPlay.has(world, node, Fault.CLOCK_OFF)) {
-            return Optional.of("failed to get CA certs: x509: certificate has expired or is not yet valid: current time is before the certificate's");
+            return Optional.of(
+                    "failed to get CA certs: x509: certificate has expired or is not yet valid: current time is before the certificate's");
         }
         String token = config.get().values().getOrDefault("token", "");
         if (server() && !cluster.agentToken().endsWith(agentToken())) {
-            return Optional.of("failed to validate server configuration: critical configuration value mismatch between servers");
+            return Optional.of(
+                    "failed to validate server configuration: critical configuration value mismatch between servers");
         }
         if (!token.equals(cluster.token()) && (server() || !token.equals(cluster.agentToken()))) {
-            return Optional.of(token.startsWith("K10" + cluster.caHash()) ? "token is not valid" : "token CA hash does not match the Cluster CA certificate hash");
+            return Optional.of(
+                    token.startsWith("K10" + cluster.caHash())
+                            ? "token is not valid"
+                            : "token CA hash does not match the Cluster CA certificate hash");
         }
         if (cluster.replaced(node)) {
-            return Optional.of(server() ? "ETCD join failed: duplicate node name found, please use a unique name for this node"
-                    : "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match server node-passwd entry");
+            return Optional.of(
+                    server()
+                            ? "ETCD join failed: duplicate node name found, please use a unique name for this node"
+                            : "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match server node-passwd entry");
         }
-        return server() && cluster.learner(now) ? Optional.of("etcdserver: too many learner members in cluster") : Optional.empty();
+        return server() && cluster.learner(now)
+                ? Optional.of("etcdserver: too many learner members in cluster")
+                : Optional.empty();
     }
 
     /** Whether it has to ask another server: not the first one, and not one that has its database. */
     private boolean joining() {
-        return !world.cluster().member(node) && config().filter(config -> config.values().containsKey("server")).isPresent();
+        return !world.cluster().member(node)
+                && config().filter(config -> config.values().containsKey("server"))
+                        .isPresent();
     }
 
     private String agentToken() {

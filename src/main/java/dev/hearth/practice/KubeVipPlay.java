@@ -33,6 +33,7 @@ final class KubeVipPlay {
     private Instant renewed = Instant.MIN;
     /** Whose settings are known. */
     private @Nullable Manifest read;
+
     private final Map<String, Optional<String>> settings = new HashMap<>();
 
     KubeVipPlay(PracticeCluster cluster) {
@@ -40,7 +41,9 @@ final class KubeVipPlay {
     }
 
     Optional<RolloutStatus> rollout(String namespace, String name, Instant now) {
-        if (!namespace.equals(NAMESPACE) || !name.equals(DAEMON_SET) || manifest().isEmpty()) {
+        if (!namespace.equals(NAMESPACE)
+                || !name.equals(DAEMON_SET)
+                || manifest().isEmpty()) {
             return Optional.empty();
         }
         List<PracticeNode> servers = cluster.servers(now);
@@ -49,7 +52,9 @@ final class KubeVipPlay {
     }
 
     Optional<String> leaseHolder(String namespace, String name) {
-        return namespace.equals(NAMESPACE) && name.equals(LEASE) ? Optional.ofNullable(holder).map(PracticeNode::name) : Optional.empty();
+        return namespace.equals(NAMESPACE) && name.equals(LEASE)
+                ? Optional.ofNullable(holder).map(PracticeNode::name)
+                : Optional.empty();
     }
 
     /** The VIP; empty as long as it was told none. */
@@ -59,7 +64,10 @@ final class KubeVipPlay {
 
     /** The machine that answers for the VIP. */
     Optional<PracticeNode> announcer(Ipv4 address, Instant now) {
-        return address().filter(address::equals).flatMap(vip -> Optional.ofNullable(holder)).filter(node -> runs(node, now));
+        return address()
+                .filter(address::equals)
+                .flatMap(vip -> Optional.ofNullable(holder))
+                .filter(node -> runs(node, now));
     }
 
     /** What ending its pod does: the lease is given back at once, and the DaemonSet makes a new pod. */
@@ -95,10 +103,13 @@ final class KubeVipPlay {
         if (holder != null && runs(holder, now)) {
             renewed = now;
         } else if (holder == null || !now.isBefore(renewed.plusSeconds(leaseSeconds()))) {
-            pods.keySet().stream().filter(node -> runs(node, now)).min(java.util.Comparator.comparing(PracticeNode::name)).ifPresent(node -> {
-                holder = node;
-                renewed = now;
-            });
+            pods.keySet().stream()
+                    .filter(node -> runs(node, now))
+                    .min(java.util.Comparator.comparing(PracticeNode::name))
+                    .ifPresent(node -> {
+                        holder = node;
+                        renewed = now;
+                    });
         }
     }
 
@@ -108,7 +119,10 @@ final class KubeVipPlay {
     }
 
     private int leaseSeconds() {
-        return setting("vip_leaseduration").filter(text -> text.matches("[0-9]{1,4}")).map(Integer::valueOf).orElse(USUAL_LEASE);
+        return setting("vip_leaseduration")
+                .filter(text -> text.matches("[0-9]{1,4}"))
+                .map(Integer::valueOf)
+                .orElse(USUAL_LEASE);
     }
 
     private Optional<Manifest> manifest() {
@@ -122,9 +136,13 @@ final class KubeVipPlay {
             read = there;
             settings.clear();
         }
-        return there == null ? Optional.empty() : settings.computeIfAbsent(name, any -> {
-            Matcher value = Pattern.compile("- name: \"?" + Pattern.quote(name) + "\"?\\s+value: \"?([^\"\\s]+)").matcher(there.yaml());
-            return value.find() ? Optional.of(value.group(1)) : Optional.empty();
-        });
+        return there == null
+                ? Optional.empty()
+                : settings.computeIfAbsent(name, any -> {
+                    Matcher value = Pattern.compile(
+                                    "- name: \"?" + Pattern.quote(name) + "\"?\\s+value: \"?([^\"\\s]+)")
+                            .matcher(there.yaml());
+                    return value.find() ? Optional.of(value.group(1)) : Optional.empty();
+                });
     }
 }

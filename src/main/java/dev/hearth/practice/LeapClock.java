@@ -10,15 +10,20 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Time that stands still while anybody asks for it, and leaps to the next who wants to wake when nobody has for a moment. A machine
- * that is busy with other things makes a test slower and lets nobody's patience run out, as a clock that runs fast would.
+ * Time that stands still while anybody asks for it, and leaps to the next who wants to wake when nobody has for a
+ * moment. A machine that is busy with other things makes a test slower and lets nobody's patience run out, as a clock
+ * that runs fast would.
  */
 public final class LeapClock implements Clock {
     private static final long QUIET_NANOS = 1_000_000;
     private static final Duration TOGETHER = Duration.ofMillis(100);
 
-    /** No monitor: a virtual thread that is interrupted while it waits for one may never wake (seen on JDK 25.0.3; ADR 9). */
+    /**
+     * No monitor: a virtual thread that is interrupted while it waits for one may never wake (seen on JDK 25.0.3; ADR
+     * 9).
+     */
     private final ReentrantLock lock = new ReentrantLock();
+
     private final Condition woken = lock.newCondition();
     private final PriorityQueue<Sleeper> sleepers = new PriorityQueue<>(Comparator.comparing(Sleeper::wakes));
     private Instant now = Instant.parse("2026-11-22T10:00:00Z");

@@ -23,8 +23,14 @@ final class MendPlay {
     /** What a firewall was told since, a line each; the real one writes them in a form of its own. */
     private static final String TOLD = "/etc/ufw/user.rules";
     /** Of the firewall that lacks only what pods need. */
-    private static final List<String> RULES = List.of("allow 22/tcp", "allow 6443/tcp", "allow 2379:2380/tcp", "allow 10250/tcp", "allow 7946",
-            "allow from 10.42.0.0/16", "allow from 10.43.0.0/16");
+    private static final List<String> RULES = List.of(
+            "allow 22/tcp",
+            "allow 6443/tcp",
+            "allow 2379:2380/tcp",
+            "allow 10250/tcp",
+            "allow 7946",
+            "allow from 10.42.0.0/16",
+            "allow from 10.43.0.0/16");
 
     /** When the machines were started, in seconds since 1970. */
     private static final long STARTED = 1_790_000_000L;
@@ -49,12 +55,20 @@ final class MendPlay {
 
     /** Whether that machine's firewall keeps this one's packets for pods out. */
     boolean keptOut(PracticeNode from) {
-        return !from.equals(node) && guarded(world, node) && rules().stream().noneMatch(rule -> rule.startsWith("allow from " + from.address() + " to any port 8472 "));
+        return !from.equals(node)
+                && guarded(world, node)
+                && rules().stream()
+                        .noneMatch(rule -> rule.startsWith("allow from " + from.address() + " to any port 8472 "));
     }
 
     private List<String> rules() {
-        return Stream.concat(RULES.stream(), has(world, node, Fault.FIREWALL_8472) ? Stream.of() : node.file(TOLD).stream()
-                .flatMap(told -> told.text().lines())).toList();
+        return Stream.concat(
+                        RULES.stream(),
+                        has(world, node, Fault.FIREWALL_8472)
+                                ? Stream.of()
+                                : node.file(TOLD).stream()
+                                        .flatMap(told -> told.text().lines()))
+                .toList();
     }
 
     /** Empty for another command. */
@@ -62,7 +76,8 @@ final class MendPlay {
         List<String> words = command.arguments();
         return switch (command.name()) {
             case "mend-look" -> Optional.of(new CommandResult(0, look(words.getFirst()), ""));
-            case "drop-address" -> Optional.of(ended(Fault.OLD_VIP, now, "RTNETLINK answers: Cannot assign requested address\n"));
+            case "drop-address" ->
+                Optional.of(ended(Fault.OLD_VIP, now, "RTNETLINK answers: Cannot assign requested address\n"));
             case "firewall-rule" -> Optional.of(rule(String.join(" ", words), now));
             case "set-ntp" -> Optional.of(ended(Fault.CLOCK_OFF, now, ""));
             case "boot-id" -> Optional.of(new CommandResult(0, "boot-" + node.boots() + "\n", ""));
@@ -139,17 +154,24 @@ final class MendPlay {
         if (node.service().running()) {
             text.append("busy=").append(node.service().unit()).append('\n');
         }
-        if (has(world, node, Fault.OLD_VIP) && Ipv4.parse(vip).filter(world::contested).isPresent()) {
+        if (has(world, node, Fault.OLD_VIP)
+                && Ipv4.parse(vip).filter(world::contested).isPresent()) {
             text.append("vip.on=eth0 ").append(vip).append("/32\n");
         }
         boolean off = has(world, node, Fault.CLOCK_OFF);
-        text.append("time.can=yes\ntime.ntp=%s\ntime.synced=%s\ntime.started=%d\n".formatted(off ? "no" : "yes", off ? "no" : "yes",
-                STARTED - (off ? SurveyAnswer.BEHIND.toSeconds() : 0)));
+        text.append("time.can=yes\ntime.ntp=%s\ntime.synced=%s\ntime.started=%d\n"
+                .formatted(
+                        off ? "no" : "yes", off ? "no" : "yes", STARTED - (off ? SurveyAnswer.BEHIND.toSeconds() : 0)));
         boolean lacks = has(world, node, Fault.NO_MEMORY_CGROUP);
-        text.append("cgroup.controllers=cpuset cpu io ").append(lacks ? "" : "memory ").append("pids\n");
+        text.append("cgroup.controllers=cpuset cpu io ")
+                .append(lacks ? "" : "memory ")
+                .append("pids\n");
         if (lacks) {
-            text.append("boot.file=%s\nboot.mode=755\nboot.date=2026-11-23\nboot.text=%s\nboot.kernel=%s".formatted(CMDLINE,
-                    Base64.getEncoder().encodeToString(bootLine().getBytes(StandardCharsets.UTF_8)), PLAIN));
+            text.append("boot.file=%s\nboot.mode=755\nboot.date=2026-11-23\nboot.text=%s\nboot.kernel=%s"
+                    .formatted(
+                            CMDLINE,
+                            Base64.getEncoder().encodeToString(bootLine().getBytes(StandardCharsets.UTF_8)),
+                            PLAIN));
         }
         if (guarded(world, node)) {
             text.append("fw.tool=ufw\n");

@@ -32,10 +32,24 @@ final class NodeAnswers {
             case "survey" -> said(SurveyAnswer.of(world, node, words, arrived));
             case "mesh" -> said(mesh(words, now));
             case "read-file" -> file(first).map(file -> said(file.text())).orElseGet(NodeAnswers::absent);
-            case "sum-file" -> file(first).map(file -> said(Sums.of(file.bytes().reveal()) + "\n")).orElseGet(NodeAnswers::absent);
-            case "stamp-file" -> file(first).map(file -> said("0 0 " + Sums.of(file.bytes().reveal()) + "\n")).orElseGet(NodeAnswers::absent);
-            case "k3s-version" -> file(first).map(file -> said(PracticeArtifacts.version(node) + "\n")).orElseGet(NodeAnswers::absent);
-            case "write-file" -> write(first, new PracticeNode.Content(Optional.ofNullable(command.input()).orElseGet(() -> Secret.of("")), words.get(1)), now);
+            case "sum-file" ->
+                file(first)
+                        .map(file -> said(Sums.of(file.bytes().reveal()) + "\n"))
+                        .orElseGet(NodeAnswers::absent);
+            case "stamp-file" ->
+                file(first)
+                        .map(file -> said("0 0 " + Sums.of(file.bytes().reveal()) + "\n"))
+                        .orElseGet(NodeAnswers::absent);
+            case "k3s-version" ->
+                file(first)
+                        .map(file -> said(PracticeArtifacts.version(node) + "\n"))
+                        .orElseGet(NodeAnswers::absent);
+            case "write-file" ->
+                write(
+                        first,
+                        new PracticeNode.Content(
+                                Optional.ofNullable(command.input()).orElseGet(() -> Secret.of("")), words.get(1)),
+                        now);
             case "k3s-process" -> said(node.service().process(first));
             case "unit-state" -> said(node.service().show(first));
             case "start-unit" -> unit(first, () -> node.service().start(now));
@@ -43,7 +57,11 @@ final class NodeAnswers {
             case "stop-unit" -> unit(words.getLast(), node.service()::stop);
             case "read-journal" -> said(journal(first, words.get(1)));
             case "install-k3s" -> install(words.getLast());
-            case "neighbour" -> said(Ipv4.parse(first).flatMap(address -> world.mac(address, now)).map(mac -> mac + "\n").orElse(""));
+            case "neighbour" ->
+                said(Ipv4.parse(first)
+                        .flatMap(address -> world.mac(address, now))
+                        .map(mac -> mac + "\n")
+                        .orElse(""));
             case "load-sysctl" -> loadSysctl(first);
             case "list-images" -> said(String.join("\n", node.images()) + "\n");
             case "pull-image" -> {
@@ -51,16 +69,20 @@ final class NodeAnswers {
                 yield said("Image is up to date for " + words.getLast() + "\n");
             }
             case "retire" -> unit(first, node.service()::retire);
-            case "resign" -> unit(first, () -> {
-                node.service().stop();
-                node.service().enable(false);
-                node.keepEtcd(false);
-            });
+            case "resign" ->
+                unit(first, () -> {
+                    node.service().stop();
+                    node.service().enable(false);
+                    node.keepEtcd(false);
+                });
             case "recall" -> unit(first, node.service()::recall);
             case "halt" -> said(new K3sRemoval(world, node).halt());
             case "uninstall" -> said(new K3sRemoval(world, node).uninstall());
             case "leftovers" -> said(new K3sRemoval(world, node).leftovers(first, now));
-            default -> new MendPlay(world, node).answer(command, now).orElseGet(() -> node.snapshots().answer(command.name(), words, now));
+            default ->
+                new MendPlay(world, node)
+                        .answer(command, now)
+                        .orElseGet(() -> node.snapshots().answer(command.name(), words, now));
         };
     }
 
@@ -69,8 +91,11 @@ final class NodeAnswers {
         StringBuilder text = new StringBuilder("survey=1\n");
         for (String knock : words.get(3).split(" ", -1)) {
             String[] parts = knock.split(":", -1);
-            boolean there = world.node(parts[2]).filter(other -> other.powered(now)).isPresent() || Ipv4.parse(parts[2])
-                    .flatMap(address -> world.mac(address, now)).isPresent();
+            boolean there =
+                    world.node(parts[2]).filter(other -> other.powered(now)).isPresent()
+                            || Ipv4.parse(parts[2])
+                                    .flatMap(address -> world.mac(address, now))
+                                    .isPresent();
             there &= !shut(parts[1], parts[2]);
             text.append("mesh=%s %s %s %s\n".formatted(parts[2], parts[0], parts[1], there ? "ok" : "timeout"));
             if (there && parts[0].equals("udp")) {
@@ -82,7 +107,10 @@ final class NodeAnswers {
 
     /** By that node's firewall, which closes the way in. */
     private boolean shut(String port, String host) {
-        return port.equals("8472") && world.node(host).filter(other -> new MendPlay(world, other).keptOut(node)).isPresent();
+        return port.equals("8472")
+                && world.node(host)
+                        .filter(other -> new MendPlay(world, other).keptOut(node))
+                        .isPresent();
     }
 
     private Optional<PracticeNode.Content> file(String path) {
@@ -96,14 +124,17 @@ final class NodeAnswers {
 
     private CommandResult unit(String name, Runnable change) {
         if (!name.equals(node.service().unit())) {
-            return new CommandResult(5, "", "Failed to start " + name + ".service: Unit " + name + ".service not found.\n");
+            return new CommandResult(
+                    5, "", "Failed to start " + name + ".service: Unit " + name + ".service not found.\n");
         }
         change.run();
         return said("");
     }
 
     private String journal(String unit, String lines) {
-        return unit.equals(node.service().unit()) ? String.join("\n", node.service().journal(Integer.parseInt(lines))) + "\n" : "-- No entries --\n";
+        return unit.equals(node.service().unit())
+                ? String.join("\n", node.service().journal(Integer.parseInt(lines))) + "\n"
+                : "-- No entries --\n";
     }
 
     private CommandResult install(String kind) {
@@ -119,7 +150,11 @@ final class NodeAnswers {
         if (file.isEmpty()) {
             return new CommandResult(255, "", "sysctl: cannot open \"" + path + "\": No such file or directory\n");
         }
-        file.get().text().lines().map(line -> line.split(" *= *")).filter(pair -> pair.length == 2 && pair[1].matches("[0-9]{1,18}"))
+        file.get()
+                .text()
+                .lines()
+                .map(line -> line.split(" *= *"))
+                .filter(pair -> pair.length == 2 && pair[1].matches("[0-9]{1,18}"))
                 .forEach(pair -> node.sysctls().put(pair[0], Long.valueOf(pair[1])));
         return said("");
     }

@@ -27,7 +27,10 @@ final class NodesPlay {
     }
 
     Optional<LiveObject> get(String name, Instant now) {
-        return cluster.nodes(now).stream().filter(node -> node.name().equals(name)).findFirst().map(this::live);
+        return cluster.nodes(now).stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .map(this::live);
     }
 
     boolean schedulable(String name) {
@@ -44,7 +47,12 @@ final class NodesPlay {
 
     /** k3s keeps a hash of it (docs/facts.md, k3s: joining). */
     void register(PracticeNode node, Instant now) {
-        Manifest secret = Documents.manifest(Map.of("apiVersion", "v1", "kind", "Secret", "metadata",
+        Manifest secret = Documents.manifest(Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Secret",
+                "metadata",
                 Map.of("name", password(node.name()).name(), "namespace", "kube-system")));
         cluster.applied().edit(secret, "k3s", now);
     }
@@ -67,10 +75,30 @@ final class NodesPlay {
 
     private LiveObject live(NodeStatus node) {
         List<Map<String, Object>> conditions = node.conditions().entrySet().stream()
-                .<Map<String, Object>>map(each -> Map.of("type", each.getKey(), "status", each.getValue())).toList();
-        return new LiveObject(new ObjectRef("v1", "Node", "", node.name()),
-                Map.of("apiVersion", "v1", "kind", "Node", "metadata", Map.of("name", node.name(), "labels", node.labels(),
-                        "annotations", cluster.memberOf(node.name()).map(machine -> Map.of("k3s.io/node-args", machine.service().arguments())).orElse(Map.of())),
-                "spec", Map.of("unschedulable", !schedulable(node.name())), "status", Map.of("conditions", conditions)));
+                .<Map<String, Object>>map(each -> Map.of("type", each.getKey(), "status", each.getValue()))
+                .toList();
+        return new LiveObject(
+                new ObjectRef("v1", "Node", "", node.name()),
+                Map.of(
+                        "apiVersion",
+                        "v1",
+                        "kind",
+                        "Node",
+                        "metadata",
+                        Map.of(
+                                "name",
+                                node.name(),
+                                "labels",
+                                node.labels(),
+                                "annotations",
+                                cluster.memberOf(node.name())
+                                        .map(machine -> Map.of(
+                                                "k3s.io/node-args",
+                                                machine.service().arguments()))
+                                        .orElse(Map.of())),
+                        "spec",
+                        Map.of("unschedulable", !schedulable(node.name())),
+                        "status",
+                        Map.of("conditions", conditions)));
     }
 }

@@ -9,8 +9,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 
 /**
- * What a played k3s signed for itself. Its bytes are those of a real certificate with another end written into it: whoever reads it finds
- * the date, and nobody here checks who signed.
+ * What a played k3s signed for itself. Its bytes are those of a real certificate with another end written into it:
+ * whoever reads it finds the date, and nobody here checks who signed.
  *
  * @param until when it ends
  */
@@ -22,7 +22,9 @@ record PlayedCertificate(Instant until) {
     private static final Duration RENEWED = Duration.ofDays(120);
     /** Where the certificate below says until when it holds, as RFC 5280 writes times (4.1.2.5.1). */
     private static final int PLACE = 80;
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final String REAL = """
             MIIBbDCCAROgAwIBAgIUDyQAIb6EkuX6yTFcvY/6L2IDN3wwCgYIKoZIzj0EAwIwDDEKMAgGA1UEAwwBazAeFw0yNjEyMjIwMzIxMTNaFw0yNjEyMjMwMzIxMTNa
             MAwxCjAIBgNVBAMMAWswWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAS4FMCfm0IppDZ2BpqUAoVWnRx+CfzRiUTetSDFeKCIQnBR8o4hm1Xv+HYcKFMqhJJbEJRt

@@ -10,18 +10,28 @@ import java.util.stream.Collectors;
 final class PlayedManifests {
     private static final Map<String, List<String>> WORKLOADS = Map.of(
             "/sealed-secrets/", List.of("Deployment kube-system sealed-secrets-controller"),
-            "/cert-manager/", List.of("Deployment cert-manager cert-manager-cainjector", "Deployment cert-manager cert-manager",
-                    "Deployment cert-manager cert-manager-webhook"),
+            "/cert-manager/",
+                    List.of(
+                            "Deployment cert-manager cert-manager-cainjector",
+                            "Deployment cert-manager cert-manager",
+                            "Deployment cert-manager cert-manager-webhook"),
             "/metallb/", List.of("Deployment metallb-system controller", "DaemonSet metallb-system speaker"),
-            "/argo-cd/", List.of("Deployment argocd argocd-repo-server", "Deployment argocd argocd-server", "StatefulSet argocd argocd-application-controller"),
+            "/argo-cd/",
+                    List.of(
+                            "Deployment argocd argocd-repo-server",
+                            "Deployment argocd argocd-server",
+                            "StatefulSet argocd argocd-application-controller"),
             "/traefik/", List.of());
 
     private PlayedManifests() {}
 
     /** The content of a YAML file of a component; empty for other files. */
     static Optional<String> of(String url) {
-        return WORKLOADS.entrySet().stream().filter(entry -> url.contains(entry.getKey()) && url.matches(".*\\.ya?ml")).findFirst()
-                .map(entry -> entry.getValue().stream().map(PlayedManifests::workload).collect(Collectors.joining("---\n")));
+        return WORKLOADS.entrySet().stream()
+                .filter(entry -> url.contains(entry.getKey()) && url.matches(".*\\.ya?ml"))
+                .findFirst()
+                .map(entry ->
+                        entry.getValue().stream().map(PlayedManifests::workload).collect(Collectors.joining("---\n")));
     }
 
     private static String workload(String text) {

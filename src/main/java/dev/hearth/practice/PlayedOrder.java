@@ -15,10 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** What stands between a certificate and its Secret while an ACME server is asked, in the words of cert-manager and Let's Encrypt. */
+/**
+ * What stands between a certificate and its Secret while an ACME server is asked, in the words of cert-manager and
+ * Let's Encrypt.
+ */
 record PlayedOrder(ObjectRef certificate, String uid, String domain) {
     static final Set<String> KINDS = Set.of("CertificateRequest", "Order", "Challenge");
-    private static final DateTimeFormatter UNTIL = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter UNTIL =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'").withZone(ZoneOffset.UTC);
     private static final String ERRORED = "errored";
 
     static PlayedOrder of(LiveObject certificate) {
@@ -46,21 +50,40 @@ record PlayedOrder(ObjectRef certificate, String uid, String domain) {
     /** @param presents how long it takes until the record is at the provider */
     List<Manifest> at(Duration after, Duration presents, boolean limited, boolean forbidden, Instant now) {
         List<Manifest> objects = new ArrayList<>();
-        objects.add(object("CertificateRequest", uid, Map.of(),
-                Map.of("conditions", List.of(Map.of("type", "Ready", "status", "False", "reason", "Pending", "message", "Waiting")))));
+        objects.add(object(
+                "CertificateRequest",
+                uid,
+                Map.of(),
+                Map.of(
+                        "conditions",
+                        List.of(Map.of(
+                                "type", "Ready", "status", "False", "reason", "Pending", "message", "Waiting")))));
         if (limited) {
-            objects.add(object("Order", uid + "/request", Map.of(),
-                    Map.of("state", ERRORED, "reason", "Failed to create Order: 429 urn:ietf:params:acme:error:rateLimited: "
-                    + "too many certificates (5) already issued for this exact set of identifiers in the last 168h0m0s, retry after "
-                            + UNTIL.format(now.plus(Duration.ofHours(20))))));
+            objects.add(object(
+                    "Order",
+                    uid + "/request",
+                    Map.of(),
+                    Map.of(
+                            "state",
+                            ERRORED,
+                            "reason",
+                            "Failed to create Order: 429 urn:ietf:params:acme:error:rateLimited: "
+                                    + "too many certificates (5) already issued for this exact set of identifiers in the last 168h0m0s, retry after "
+                                    + UNTIL.format(now.plus(Duration.ofHours(20))))));
             return objects;
         }
         objects.add(object("Order", uid + "/request", Map.of(), Map.of("state", "pending")));
         boolean presented = !forbidden && after.compareTo(presents) >= 0;
         String reason = forbidden
                 ? "failed to change record: AccessDenied: not authorized to perform: route53:ChangeResourceRecordSets"
-                : presented ? "Waiting for DNS-01 challenge propagation: DNS record for \"" + domain + "\" not yet propagated" : "";
-        objects.add(object("Challenge", uid + "/order", Map.of("dnsName", domain, "wildcard", true),
+                : presented
+                        ? "Waiting for DNS-01 challenge propagation: DNS record for \"" + domain
+                                + "\" not yet propagated"
+                        : "";
+        objects.add(object(
+                "Challenge",
+                uid + "/order",
+                Map.of("dnsName", domain, "wildcard", true),
                 Map.of("state", "pending", "presented", presented, "reason", reason)));
         return objects;
     }
@@ -72,12 +95,32 @@ record PlayedOrder(ObjectRef certificate, String uid, String domain) {
             default -> uid + "/challenge";
         };
         ObjectRef ref = ref(kind);
-        return Documents.manifest(Map.of("apiVersion", ref.apiVersion(), "kind", kind,
-                "metadata", Map.of("name", ref.name(), "namespace", ref.namespace(), "uid", own, "ownerReferences", List.of(Map.of("uid", owner))),
-                "spec", spec, "status", status));
+        return Documents.manifest(Map.of(
+                "apiVersion",
+                ref.apiVersion(),
+                "kind",
+                kind,
+                "metadata",
+                Map.of(
+                        "name",
+                        ref.name(),
+                        "namespace",
+                        ref.namespace(),
+                        "uid",
+                        own,
+                        "ownerReferences",
+                        List.of(Map.of("uid", owner))),
+                "spec",
+                spec,
+                "status",
+                status));
     }
 
     private ObjectRef ref(String kind) {
-        return new ObjectRef(kind.equals("CertificateRequest") ? CertManager.API : CertManager.ACME_API, kind, certificate.namespace(), certificate.name() + "-1");
+        return new ObjectRef(
+                kind.equals("CertificateRequest") ? CertManager.API : CertManager.ACME_API,
+                kind,
+                certificate.namespace(),
+                certificate.name() + "-1");
     }
 }

@@ -18,11 +18,17 @@ final class PoolWebhook {
 
     /** @throws ProblemException API_REJECTED */
     static void judge(Manifest object, PracticeCluster cluster) throws ProblemException {
-        Optional<Manifest> other = cluster.objects().values().stream().filter(each -> !each.ref().equals(object.ref()) && overlap(each, object)).findFirst();
+        Optional<Manifest> other = cluster.objects().values().stream()
+                .filter(each -> !each.ref().equals(object.ref()) && overlap(each, object))
+                .findFirst();
         if (other.isPresent()) {
-            throw Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "practice", "object", object.ref().toString()))
-                    .detail("admission webhook \"ipaddresspoolvalidationwebhook.metallb.io\" denied the request: CIDR overlaps with pool "
-                            + other.get().ref().name()).asException();
+            throw Problem.blocking(
+                            ProblemCode.API_REJECTED,
+                            Map.of("address", "practice", "object", object.ref().toString()))
+                    .detail(
+                            "admission webhook \"ipaddresspoolvalidationwebhook.metallb.io\" denied the request: CIDR overlaps with pool "
+                                    + other.get().ref().name())
+                    .asException();
         }
     }
 

@@ -51,7 +51,8 @@ final class PracticeApi implements ClusterApi {
     }
 
     @Override
-    public Optional<RolloutStatus> daemonSet(String namespace, String name) throws ProblemException, InterruptedException {
+    public Optional<RolloutStatus> daemonSet(String namespace, String name)
+            throws ProblemException, InterruptedException {
         return call((cluster, node, now) -> world.cluster().kubeVip().rollout(namespace, name, now));
     }
 
@@ -87,13 +88,19 @@ final class PracticeApi implements ClusterApi {
     private <T> T call(PracticeObjects.Answer<T> answer) throws ProblemException, InterruptedException {
         world.pass(ROUND_TRIP);
         return world.ask(now -> {
-            PracticeNode node = Ipv4.parse(address).flatMap(place -> world.cluster().answering(place, now))
-                    .orElseThrow(() -> Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", address)).retry(Retry.SOON).asException());
+            PracticeNode node = Ipv4.parse(address)
+                    .flatMap(place -> world.cluster().answering(place, now))
+                    .orElseThrow(() -> Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", address))
+                            .retry(Retry.SOON)
+                            .asException());
             if (!ours) {
-                throw Problem.blocking(ProblemCode.API_CERTIFICATE, Map.of("address", address)).asException();
+                throw Problem.blocking(ProblemCode.API_CERTIFICATE, Map.of("address", address))
+                        .asException();
             }
             if (until.filter(end -> end.isBefore(now)).isPresent()) {
-                throw Problem.blocking(ProblemCode.API_FORBIDDEN, Map.of("address", address, "object", "")).detail("Unauthorized").asException();
+                throw Problem.blocking(ProblemCode.API_FORBIDDEN, Map.of("address", address, "object", ""))
+                        .detail("Unauthorized")
+                        .asException();
             }
             return answer.of(world.cluster(), node, now);
         });

@@ -27,13 +27,21 @@ final class PracticeApis implements ClusterApis {
     @Override
     public String server(Secret kubeconfig) throws ProblemException {
         isOurs(kubeconfig);
-        return kubeconfig.revealText().lines().map(String::strip).filter(line -> line.startsWith("server: ")).findFirst().orElseThrow().substring("server: ".length());
+        return kubeconfig
+                .revealText()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("server: "))
+                .findFirst()
+                .orElseThrow()
+                .substring("server: ".length());
     }
 
     @Override
     public Secret rewrite(Secret kubeconfig, String address, String name) throws ProblemException {
         isOurs(kubeconfig);
-        return Secret.of(kubeconfig.revealText()
+        return Secret.of(kubeconfig
+                .revealText()
                 .replaceAll("server: https://\\S+", "server: https://" + address + ":6443")
                 .replaceAll("(name|cluster|user|current-context): \\S+", "$1: " + name));
     }
@@ -42,9 +50,13 @@ final class PracticeApis implements ClusterApis {
     private boolean isOurs(Secret kubeconfig) throws ProblemException {
         String text = kubeconfig.revealText();
         if (!text.contains("kind: Config") || !text.contains("server: ")) {
-            throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig")).asException();
+            throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig"))
+                    .asException();
         }
         String mine = world.ask(now -> world.cluster().kubeconfig("", PlayedCertificate.NONE));
-        return mine.contains(SERVER) && text.lines().filter(line -> line.contains("certificate-authority-data:")).allMatch(line -> mine.contains(line.strip()));
+        return mine.contains(SERVER)
+                && text.lines()
+                        .filter(line -> line.contains("certificate-authority-data:"))
+                        .allMatch(line -> mine.contains(line.strip()));
     }
 }

@@ -49,8 +49,12 @@ final class PracticeArtifacts implements Artifacts {
 
     /** The version that the k3s on a machine says. */
     static String version(PracticeNode node) {
-        return node.file(K3sPaths.BINARY).map(PracticeNode.Content::text).flatMap(text -> java.util.Arrays.stream(text.split("\\s+"))
-                .filter(word -> word.matches("v[0-9].*")).findFirst()).orElse("v0.0.0+k3s1");
+        return node.file(K3sPaths.BINARY)
+                .map(PracticeNode.Content::text)
+                .flatMap(text -> java.util.Arrays.stream(text.split("\\s+"))
+                        .filter(word -> word.matches("v[0-9].*"))
+                        .findFirst())
+                .orElse("v0.0.0+k3s1");
     }
 
     /** What a file is played to be long, in bytes. */
@@ -80,8 +84,11 @@ final class PracticeArtifacts implements Artifacts {
 
     @Override
     public Expected expected(Download download) {
-        Optional<String> sum = Optional.of(Sums.of(content(download))).filter(known -> provenance(download) != Provenance.FIRST_SEEN);
-        return cached(download).map(Fetched::expected).orElseGet(() -> new Expected(sum, Optional.of(size(download)), provenance(download), false));
+        Optional<String> sum =
+                Optional.of(Sums.of(content(download))).filter(known -> provenance(download) != Provenance.FIRST_SEEN);
+        return cached(download)
+                .map(Fetched::expected)
+                .orElseGet(() -> new Expected(sum, Optional.of(size(download)), provenance(download), false));
     }
 
     /** Each is played to be as large as its name is long. */
@@ -92,7 +99,9 @@ final class PracticeArtifacts implements Artifacts {
 
     @Override
     public Optional<Long> speed(Download download) {
-        return fetched.values().stream().anyMatch(file -> file.size() == LARGE) ? Optional.of(LARGE / DOWNLOAD.toSeconds()) : Optional.empty();
+        return fetched.values().stream().anyMatch(file -> file.size() == LARGE)
+                ? Optional.of(LARGE / DOWNLOAD.toSeconds())
+                : Optional.empty();
     }
 
     private static boolean small(Download download) {
@@ -108,7 +117,9 @@ final class PracticeArtifacts implements Artifacts {
     }
 
     private static Provenance provenance(Download download) {
-        return download.sha256() != null ? Provenance.PINNED : download.checksums() != null ? Provenance.PUBLISHED : Provenance.FIRST_SEEN;
+        return download.sha256() != null
+                ? Provenance.PINNED
+                : download.checksums() != null ? Provenance.PUBLISHED : Provenance.FIRST_SEEN;
     }
 
     @Override
@@ -125,8 +136,17 @@ final class PracticeArtifacts implements Artifacts {
         }
         byte[] content = content(download);
         if (world.<Boolean, ProblemException>ask(now -> world.has(Fault.CORRUPT_DOWNLOAD))) {
-            throw Problem.blocking(ProblemCode.DOWNLOAD_CORRUPT, Map.of(
-                    "url", download.url(), "found", Sums.of(new byte[] {0}), "required", Sums.of(content))).retry(Retry.NEVER).asException();
+            throw Problem.blocking(
+                            ProblemCode.DOWNLOAD_CORRUPT,
+                            Map.of(
+                                    "url",
+                                    download.url(),
+                                    "found",
+                                    Sums.of(new byte[] {0}),
+                                    "required",
+                                    Sums.of(content)))
+                    .retry(Retry.NEVER)
+                    .asException();
         }
         return keep(download, content, size);
     }
@@ -137,7 +157,10 @@ final class PracticeArtifacts implements Artifacts {
             Files.createDirectories(folder);
             Files.write(file, content);
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
         Fetched kept = new Fetched(file, Sums.of(content), size, provenance(download));
         fetched.put(file, kept);
@@ -145,6 +168,7 @@ final class PracticeArtifacts implements Artifacts {
     }
 
     private Path file(Download download) {
-        return folder.resolve(Sums.of(download.url().getBytes(StandardCharsets.UTF_8)).substring(0, 16));
+        return folder.resolve(
+                Sums.of(download.url().getBytes(StandardCharsets.UTF_8)).substring(0, 16));
     }
 }

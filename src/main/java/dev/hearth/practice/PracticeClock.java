@@ -16,6 +16,7 @@ public final class PracticeClock implements Clock {
     private double factor;
     /** What this clock showed, and what the machine's did, when the factor was last changed. */
     private Instant start = Instant.now();
+
     private long began = System.nanoTime();
 
     /** @param factor played seconds in a real one; more than 0 */

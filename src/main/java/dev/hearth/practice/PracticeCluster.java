@@ -19,7 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The Kubernetes cluster that the machines make: members, etcd's quorum, objects, certificates. Used under the world's lock. */
+/**
+ * The Kubernetes cluster that the machines make: members, etcd's quorum, objects, certificates. Used under the world's
+ * lock.
+ */
 final class PracticeCluster {
     private static final Duration REGISTERS = Duration.ofSeconds(2);
     private static final Duration READY = Duration.ofSeconds(6);
@@ -41,6 +44,7 @@ final class PracticeCluster {
     private final Map<PracticeNode, Member> members = new LinkedHashMap<>();
     /** Servers that a snapshot knows and that are no members since: their Nodes are there. */
     private final Map<PracticeNode, Member> absent = new LinkedHashMap<>();
+
     private final AppliedObjects applied = new AppliedObjects();
     private final Set<String> named = new LinkedHashSet<>();
     private String agents = "";
@@ -141,13 +145,16 @@ final class PracticeCluster {
                   user:
                     client-certificate-data: %s
                     client-key-data: cHJhY3RpY2U=
-                """.formatted(CA, Base64.getEncoder().encodeToString((certificate.pem() + server).getBytes(StandardCharsets.UTF_8)));
+                """.formatted(
+                CA, Base64.getEncoder().encodeToString((certificate.pem() + server).getBytes(StandardCharsets.UTF_8)));
     }
 
     /** Takes a machine whose k3s is up into the cluster; nothing new for one that is in it. */
     void admit(PracticeNode node, Instant now) {
         absent.remove(node);
-        if (members.putIfAbsent(node, new Member(members.isEmpty(), node.service().server(), node.disk(), now, now)) == null) {
+        if (members.putIfAbsent(
+                        node, new Member(members.isEmpty(), node.service().server(), node.disk(), now, now))
+                == null) {
             play.register(node, now);
         }
     }
@@ -156,7 +163,10 @@ final class PracticeCluster {
         return new Content(applied.copy(), new LinkedHashMap<>(members));
     }
 
-    /** One server is the cluster, with the content of then; the other servers are members of nothing, and agents whose Node is there go on. */
+    /**
+     * One server is the cluster, with the content of then; the other servers are members of nothing, and agents whose
+     * Node is there go on.
+     */
     void resetTo(PracticeNode node, Content content, Instant now) {
         members.clear();
         absent.clear();
@@ -200,7 +210,9 @@ final class PracticeCluster {
     }
 
     Optional<PracticeNode> memberOf(String name) {
-        return Stream.concat(members.keySet().stream(), absent.keySet().stream()).filter(node -> node.name().equals(name)).findFirst();
+        return Stream.concat(members.keySet().stream(), absent.keySet().stream())
+                .filter(node -> node.name().equals(name))
+                .findFirst();
     }
 
     boolean member(PracticeNode node) {
@@ -213,9 +225,14 @@ final class PracticeCluster {
         return members.containsKey(node) && !member(node);
     }
 
-    /** Machines in the cluster whose Node object is there and that run the control plane, in the order in which they came. */
+    /**
+     * Machines in the cluster whose Node object is there and that run the control plane, in the order in which they
+     * came.
+     */
     List<PracticeNode> servers(Instant now) {
-        return members.keySet().stream().filter(node -> server(node) && registered(node, now)).toList();
+        return members.keySet().stream()
+                .filter(node -> server(node) && registered(node, now))
+                .toList();
     }
 
     /** Whether a firewall between two machines keeps their pods from each other; the machines themselves talk. */
@@ -248,7 +265,9 @@ final class PracticeCluster {
     }
 
     void tick(Instant now) {
-        members.replaceAll((node, member) -> up(node, now) ? new Member(member.first(), member.server(), member.disk(), member.joined(), now) : member);
+        members.replaceAll((node, member) -> up(node, now)
+                ? new Member(member.first(), member.server(), member.disk(), member.joined(), now)
+                : member);
         kubeVip.tick(now);
         pods.tick(now);
         serviceLb.tick(now);
@@ -268,9 +287,13 @@ final class PracticeCluster {
         return all;
     }
 
-    /** What the servers' shared certificate names: k3s's dynamic listener adds up what each server asks for, and takes nothing away. */
+    /**
+     * What the servers' shared certificate names: k3s's dynamic listener adds up what each server asks for, and takes
+     * nothing away.
+     */
     List<String> sans() {
-        named.addAll(List.of("10.43.0.1", "127.0.0.1", "kubernetes", "kubernetes.default.svc.cluster.local", "localhost"));
+        named.addAll(
+                List.of("10.43.0.1", "127.0.0.1", "kubernetes", "kubernetes.default.svc.cluster.local", "localhost"));
         members.keySet().forEach(node -> {
             named.add(node.name());
             named.add(node.address().toString());
@@ -286,12 +309,19 @@ final class PracticeCluster {
 
     /** Whether a machine's etcd finds a majority when it starts; one that is no member yet asks those that run. */
     boolean elects(PracticeNode node, Instant now) {
-        List<PracticeNode> voters = members.keySet().stream().filter(each -> voter(each, now)).toList();
-        return !voters.contains(node) || voters.stream().filter(each -> each.powered(now) && each.service().started()).count() >= voters.size() / 2 + 1;
+        List<PracticeNode> voters =
+                members.keySet().stream().filter(each -> voter(each, now)).toList();
+        return !voters.contains(node)
+                || voters.stream()
+                                .filter(each ->
+                                        each.powered(now) && each.service().started())
+                                .count()
+                        >= voters.size() / 2 + 1;
     }
 
     private boolean quorum(Instant now) {
-        List<PracticeNode> voters = members.keySet().stream().filter(node -> voter(node, now)).toList();
+        List<PracticeNode> voters =
+                members.keySet().stream().filter(node -> voter(node, now)).toList();
         long alive = voters.stream().filter(node -> up(node, now)).count();
         return alive >= voters.size() / 2 + 1;
     }
@@ -308,13 +338,16 @@ final class PracticeCluster {
 
     private boolean voter(PracticeNode node, Instant now) {
         Member member = members.get(node);
-        return member != null && member.server() && (member.first() || !now.isBefore(member.joined().plus(VOTER)));
+        return member != null
+                && member.server()
+                && (member.first() || !now.isBefore(member.joined().plus(VOTER)));
     }
 
     private NodeStatus status(PracticeNode node, Member member, Instant now) {
         boolean lost = Duration.between(member.seen(), now).compareTo(GRACE) > 0;
         String ready = lost ? "Unknown" : up(node, now) && !ready(node, now) ? "False" : "True";
-        Map<String, String> conditions = new TreeMap<>(Map.of("Ready", ready, "MemoryPressure", "False", "DiskPressure", "False"));
+        Map<String, String> conditions =
+                new TreeMap<>(Map.of("Ready", ready, "MemoryPressure", "False", "DiskPressure", "False"));
         Map<String, String> labels = new TreeMap<>(Map.of("kubernetes.io/hostname", node.name()));
         if (member.server()) {
             conditions.put("EtcdIsVoter", absent.containsKey(node) || voter(node, now) ? "True" : "False");

@@ -37,7 +37,11 @@ final class PracticeClusterStore implements ClusterStore {
     @Override
     public synchronized List<Saved> list() {
         return drafts.entrySet().stream()
-                .map(entry -> new Saved(entry.getKey(), entry.getValue().at(), Optional.ofNullable(built.get(entry.getKey())), entry.getValue().draft().nodes().size(),
+                .map(entry -> new Saved(
+                        entry.getKey(),
+                        entry.getValue().at(),
+                        Optional.ofNullable(built.get(entry.getKey())),
+                        entry.getValue().draft().nodes().size(),
                         Optional.ofNullable(looks.get(entry.getKey()))))
                 .sorted(Comparator.comparing(Saved::savedAt).reversed().thenComparing(Saved::name))
                 .toList();
@@ -56,7 +60,8 @@ final class PracticeClusterStore implements ClusterStore {
     private Kept kept(String name) throws ProblemException {
         Kept kept = drafts.get(name.strip());
         if (kept == null) {
-            throw Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", name)).asException();
+            throw Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", name))
+                    .asException();
         }
         return kept;
     }
@@ -75,7 +80,8 @@ final class PracticeClusterStore implements ClusterStore {
     }
 
     private static ProblemException taken(String name) {
-        return Problem.blocking(ProblemCode.STORE_NAME_TAKEN, Map.of("found", name)).asException();
+        return Problem.blocking(ProblemCode.STORE_NAME_TAKEN, Map.of("found", name))
+                .asException();
     }
 
     @Override
@@ -84,8 +90,11 @@ final class PracticeClusterStore implements ClusterStore {
         String old = from.strip();
         String wanted = draft.name().strip();
         if (!old.equals(wanted)) {
-            if (built.containsKey(old) || Files.exists(place(old).resolve("kubeconfig")) || Files.exists(place(old).resolve("journal.jsonl"))) {
-                throw Problem.blocking(ProblemCode.CLUSTER_NAME_FIXED, Map.of("found", wanted, "kept", old)).asException();
+            if (built.containsKey(old)
+                    || Files.exists(place(old).resolve("kubeconfig"))
+                    || Files.exists(place(old).resolve("journal.jsonl"))) {
+                throw Problem.blocking(ProblemCode.CLUSTER_NAME_FIXED, Map.of("found", wanted, "kept", old))
+                        .asException();
             }
             if (drafts.containsKey(wanted)) {
                 throw taken(wanted);
@@ -127,11 +136,15 @@ final class PracticeClusterStore implements ClusterStore {
         try {
             return Files.createDirectories(folder);
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", folder.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", folder.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
     private Path place(String name) {
-        return root.resolve(Sums.of(name.strip().getBytes(StandardCharsets.UTF_8)).substring(0, 16));
+        return root.resolve(
+                Sums.of(name.strip().getBytes(StandardCharsets.UTF_8)).substring(0, 16));
     }
 }

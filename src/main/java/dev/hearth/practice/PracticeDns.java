@@ -38,8 +38,19 @@ final class PracticeDns implements DnsApis {
 
         @Override
         public DnsZone zoneOf(String name) throws ProblemException, InterruptedException {
-            return ask(name, false, () -> world.dns().zone(name).orElseThrow(() -> problem(ProblemCode.DNS_ZONE_MISSING)
-                    .with("domain", name).with("zones", DnsPlay.ZONES.stream().map(DnsZone::name).collect(Collectors.joining(", "))).asException()));
+            return ask(
+                    name,
+                    false,
+                    () -> world.dns()
+                            .zone(name)
+                            .orElseThrow(() -> problem(ProblemCode.DNS_ZONE_MISSING)
+                                    .with("domain", name)
+                                    .with(
+                                            "zones",
+                                            DnsPlay.ZONES.stream()
+                                                    .map(DnsZone::name)
+                                                    .collect(Collectors.joining(", ")))
+                                    .asException()));
         }
 
         @Override
@@ -70,10 +81,14 @@ final class PracticeDns implements DnsApis {
             world.pass(ROUND_TRIP);
             return world.ask(now -> {
                 if (credential.equals(PracticeHomelab.UNKNOWN_DNS_CREDENTIAL)) {
-                    throw problem(ProblemCode.DNS_CREDENTIAL_UNKNOWN).with("credential", provider).asException();
+                    throw problem(ProblemCode.DNS_CREDENTIAL_UNKNOWN)
+                            .with("credential", provider)
+                            .asException();
                 }
                 if (change && world.has(Fault.DNS_KEY_READ_ONLY)) {
-                    throw problem(ProblemCode.DNS_CREDENTIAL_FORBIDDEN).with("permission", "DNS:Edit (" + name + ")").asException();
+                    throw problem(ProblemCode.DNS_CREDENTIAL_FORBIDDEN)
+                            .with("permission", "DNS:Edit (" + name + ")")
+                            .asException();
                 }
                 return answer.give();
             });

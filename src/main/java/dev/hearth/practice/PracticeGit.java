@@ -46,33 +46,58 @@ final class PracticeGit implements GitRemotes {
         @Override
         public SortedMap<String, String> files(String branch) throws ProblemException, InterruptedException {
             reached();
-            return world.ask(now -> world.cluster().git().head(branch).map(GitPlay.Head::files).map(TreeMap::new).orElse(new TreeMap<>()));
+            return world.ask(now -> world.cluster()
+                    .git()
+                    .head(branch)
+                    .map(GitPlay.Head::files)
+                    .map(TreeMap::new)
+                    .orElse(new TreeMap<>()));
         }
 
         @Override
-        public String commit(String branch, Map<String, String> put, List<String> remove, String message) throws ProblemException, InterruptedException {
+        public String commit(String branch, Map<String, String> put, List<String> remove, String message)
+                throws ProblemException, InterruptedException {
             reached();
             return world.ask(now -> world.cluster().git().commit(branch, put, remove, now));
         }
 
         @Override
         public Optional<String> publicKey() {
-            return target instanceof GitTarget.Ssh ? Optional.of("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHByYWN0aWNl hearth practice") : Optional.empty();
+            return target instanceof GitTarget.Ssh
+                    ? Optional.of("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHByYWN0aWNl hearth practice")
+                    : Optional.empty();
         }
 
         @Override
         public Map<String, Secret> readCredential() {
             return switch (target) {
-                case GitTarget.Ssh ssh -> Map.of("type", Secret.of("git"), "url", Secret.of(ssh.url()), "sshPrivateKey", Secret.of("practice"));
-                case GitTarget.Https https -> Map.of("type", Secret.of("git"), "url", Secret.of(https.url()), "username", Secret.of(https.user()),
-                        "password", Secret.of("practice"));
+                case GitTarget.Ssh ssh ->
+                    Map.of(
+                            "type",
+                            Secret.of("git"),
+                            "url",
+                            Secret.of(ssh.url()),
+                            "sshPrivateKey",
+                            Secret.of("practice"));
+                case GitTarget.Https https ->
+                    Map.of(
+                            "type",
+                            Secret.of("git"),
+                            "url",
+                            Secret.of(https.url()),
+                            "username",
+                            Secret.of(https.user()),
+                            "password",
+                            Secret.of("practice"));
                 default -> Map.of();
             };
         }
 
         @Override
         public Optional<String> hostKey() {
-            return target instanceof GitTarget.Ssh ssh ? Optional.of(ssh.host() + " ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGhvc3Q") : Optional.empty();
+            return target instanceof GitTarget.Ssh ssh
+                    ? Optional.of(ssh.host() + " ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGhvc3Q")
+                    : Optional.empty();
         }
 
         @Override
@@ -83,11 +108,20 @@ final class PracticeGit implements GitRemotes {
         private void reached() throws ProblemException, InterruptedException {
             world.pass(ROUND_TRIP);
             if (world.ask(now -> world.has(Fault.GIT_HOST_KEY_CHANGED)) && target instanceof GitTarget.Ssh ssh) {
-                HostKey shown = hosts.hostKey(new SshAccess(ssh.host(), ssh.port(), PracticeHosts.GIT, new SshAccess.Login.Agent(), null, null));
+                HostKey shown = hosts.hostKey(new SshAccess(
+                        ssh.host(), ssh.port(), PracticeHosts.GIT, new SshAccess.Login.Agent(), null, null));
                 if (shown.trust() == HostKey.Trust.CHANGED) {
-                    throw Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED,
-                            Map.of("host", ssh.host(), "pinned", String.join(", ", shown.pinned()), "found", shown.fingerprint()))
-                            .retry(Retry.NEVER).asException();
+                    throw Problem.blocking(
+                                    ProblemCode.GIT_HOST_KEY_CHANGED,
+                                    Map.of(
+                                            "host",
+                                            ssh.host(),
+                                            "pinned",
+                                            String.join(", ", shown.pinned()),
+                                            "found",
+                                            shown.fingerprint()))
+                            .retry(Retry.NEVER)
+                            .asException();
                 }
             }
         }

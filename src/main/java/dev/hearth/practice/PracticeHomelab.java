@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A home with four machines (node1 to node4, 192.168.5.11 to .14; the fourth is a spare) and nothing on them, behind the ports.
- * Steps run on it unchanged; only its time is faster.
+ * A home with four machines (node1 to node4, 192.168.5.11 to .14; the fourth is a spare) and nothing on them, behind
+ * the ports. Steps run on it unchanged; only its time is faster.
  */
 public final class PracticeHomelab {
     /** The user of every machine. */
@@ -46,6 +46,7 @@ public final class PracticeHomelab {
     private static final int NODES = 4;
     /** Played: nothing is written there. */
     private static final Path HOME = Path.of("~");
+
     private final Clock clock;
     private final World world;
     private final PracticeSecrets secrets = new PracticeSecrets();
@@ -62,7 +63,11 @@ public final class PracticeHomelab {
      */
     public PracticeHomelab(Clock clock, Path folder, Releases releases) {
         this.clock = clock;
-        world = new World(clock, IntStream.rangeClosed(1, NODES).mapToObj(i -> new PracticeNode("node" + i, Ipv4.of("192.168.5.1" + i))).toList());
+        world = new World(
+                clock,
+                IntStream.rangeClosed(1, NODES)
+                        .mapToObj(i -> new PracticeNode("node" + i, Ipv4.of("192.168.5.1" + i)))
+                        .toList());
         world.intrudeAt(VIP);
         artifacts = new PracticeArtifacts(world, folder.resolve("downloads"), releases);
         hosts = new PracticeHosts(world, secrets, artifacts);
@@ -75,11 +80,20 @@ public final class PracticeHomelab {
     /** A whole plan for the first three machines. */
     public ClusterDraft draft() {
         List<ClusterDraft.Node> nodes = IntStream.rangeClosed(1, 3)
-                .mapToObj(i -> new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty())).toList();
+                .mapToObj(
+                        i -> new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty()))
+                .toList();
         return ClusterDraft.empty()
                 .withName("practice")
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "192.168.5.100-192.168.5.150",
-                        VIP.toString(), "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "192.168.5.100-192.168.5.150",
+                        VIP.toString(),
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
                 .withSsh(new ClusterDraft.Ssh(USER, "", "password", "", "password", ""))
                 .withPlatform(ClusterDraft.Platform.empty().withRecovery(new ClusterDraft.Recovery("", "practice", "")))
                 .withNodes(nodes);
@@ -90,7 +104,10 @@ public final class PracticeHomelab {
         return clock;
     }
 
-    /** What goes wrong with the shared address from now on goes wrong with this plan's, or with that of the cluster that stands. */
+    /**
+     * What goes wrong with the shared address from now on goes wrong with this plan's, or with that of the cluster that
+     * stands.
+     */
     public void meet(ClusterDraft plan) {
         world.ask(now -> {
             shared(plan).ifPresent(world::intrudeAt);
@@ -98,13 +115,21 @@ public final class PracticeHomelab {
         });
     }
 
-    /** Whether it is in the way of that plan: whoever takes another address has left the device at the old one behind. */
+    /**
+     * Whether it is in the way of that plan: whoever takes another address has left the device at the old one behind.
+     */
     public boolean meets(Fault fault, ClusterDraft plan) {
-        return !fault.holdsAddress() || world.ask(now -> shared(plan).filter(address -> !world.contested(address)).isEmpty());
+        return !fault.holdsAddress()
+                || world.ask(now -> shared(plan)
+                        .filter(address -> !world.contested(address))
+                        .isEmpty());
     }
 
     private Optional<Ipv4> shared(ClusterDraft plan) {
-        return world.cluster().kubeVip().address().or(() -> Ipv4.parse(plan.network().vip()));
+        return world.cluster()
+                .kubeVip()
+                .address()
+                .or(() -> Ipv4.parse(plan.network().vip()));
     }
 
     /** Makes something go wrong from now on, or mends it. */
@@ -184,7 +209,10 @@ public final class PracticeHomelab {
         });
     }
 
-    /** Installs a machine's system anew, or puts another machine in its place; the cluster does not know. The machine has to be off. */
+    /**
+     * Installs a machine's system anew, or puts another machine in its place; the cluster does not know. The machine
+     * has to be off.
+     */
     public void reinstall(String node) {
         PracticeNode machine = world.node(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
         world.ask(now -> {

@@ -84,7 +84,8 @@ final class PracticeHost implements RemoteHost {
     }
 
     @Override
-    public void upload(Path source, String target, String mode, String sha256, Transfer transfer) throws ProblemException, InterruptedException {
+    public void upload(Path source, String target, String mode, String sha256, Transfer transfer)
+            throws ProblemException, InterruptedException {
         sudo();
         byte[] content = read(source);
         long size = artifacts.size(source).orElse((long) content.length);
@@ -96,7 +97,8 @@ final class PracticeHost implements RemoteHost {
             transfer.moved(size * part / PARTS, size);
         }
         if (!Sums.of(content).equals(sha256)) {
-            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString())).asException();
+            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString()))
+                    .asException();
         }
         world.ask(now -> {
             node.write(target, new PracticeNode.Content(Secret.of(content), mode), now);
@@ -112,14 +114,17 @@ final class PracticeHost implements RemoteHost {
             Problem missing = Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, who);
             throw (access.sudoPassword() == null ? missing.with("code", "unasked") : missing).asException();
         }
-        boolean changed = world.ask(now -> world.has(Fault.WRONG_SUDO_PASSWORD)) && node.name().equals("node2");
+        boolean changed = world.ask(now -> world.has(Fault.WRONG_SUDO_PASSWORD))
+                && node.name().equals("node2");
         if (changed || !given.get().equals(PracticeHomelab.PASSWORD)) {
             throw Problem.blocking(ProblemCode.SUDO_PASSWORD_WRONG, who).asException();
         }
     }
 
     private ProblemException lost() {
-        return Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host())).retry(Retry.SOON).asException();
+        return Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
+                .retry(Retry.SOON)
+                .asException();
     }
 
     private static byte[] read(Path source) throws ProblemException {
@@ -127,7 +132,9 @@ final class PracticeHost implements RemoteHost {
             return Files.readAllBytes(source);
         } catch (IOException e) {
             throw new ProblemException(
-                    Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source.toString())).detail(e.toString()), e);
+                    Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 }

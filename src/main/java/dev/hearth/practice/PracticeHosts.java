@@ -29,6 +29,7 @@ final class PracticeHosts implements RemoteHosts {
     private static final int PORT = 22;
     /** Who everybody is at a Git host. */
     static final String GIT = "git";
+
     private final World world;
     private final SecretStore secrets;
     private final PracticeArtifacts artifacts;
@@ -53,13 +54,23 @@ final class PracticeHosts implements RemoteHosts {
         world.pass(HANDSHAKE);
         HostKey key = key(machine, access);
         if (key.trust() == HostKey.Trust.UNKNOWN) {
-            throw Problem.blocking(ProblemCode.SSH_HOST_KEY_UNKNOWN, Map.of("host", access.host(), "fingerprint", key.fingerprint(), "type", key.type()))
+            throw Problem.blocking(
+                            ProblemCode.SSH_HOST_KEY_UNKNOWN,
+                            Map.of("host", access.host(), "fingerprint", key.fingerprint(), "type", key.type()))
                     .asException();
         }
         if (key.trust() == HostKey.Trust.CHANGED) {
-            throw Problem.blocking(ProblemCode.SSH_HOST_KEY_CHANGED, Map.of(
-                            "host", access.host(), "pinned", pinned.getOrDefault(place(access), ""), "found", key.fingerprint()))
-                    .retry(Retry.NEVER).asException();
+            throw Problem.blocking(
+                            ProblemCode.SSH_HOST_KEY_CHANGED,
+                            Map.of(
+                                    "host",
+                                    access.host(),
+                                    "pinned",
+                                    pinned.getOrDefault(place(access), ""),
+                                    "found",
+                                    key.fingerprint()))
+                    .retry(Retry.NEVER)
+                    .asException();
         }
         logIn(access);
         connected.put(access.destination(), machine);
@@ -112,10 +123,14 @@ final class PracticeHosts implements RemoteHosts {
         if (node.isEmpty() || !world.ask(now -> node.get().powered(now))) {
             connected.remove(access.destination());
             world.pass(SILENCE);
-            throw Problem.blocking(ProblemCode.SSH_UNREACHABLE, at).retry(Retry.SOON).asException();
+            throw Problem.blocking(ProblemCode.SSH_UNREACHABLE, at)
+                    .retry(Retry.SOON)
+                    .asException();
         }
         if (access.port() != PORT) {
-            throw Problem.blocking(ProblemCode.SSH_REFUSED, at).retry(Retry.SOON).asException();
+            throw Problem.blocking(ProblemCode.SSH_REFUSED, at)
+                    .retry(Retry.SOON)
+                    .asException();
         }
         return node.get();
     }
@@ -124,21 +139,31 @@ final class PracticeHosts implements RemoteHosts {
         Map<String, String> who = Map.of("host", access.host(), "user", access.user());
         boolean right = access.user().equals(PracticeHomelab.USER);
         if (access.login() instanceof Login.Password password) {
-            Secret given = secrets.find(password.secret()).orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, who).asException());
+            Secret given = secrets.find(password.secret())
+                    .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, who)
+                            .asException());
             right = right && given.equals(PracticeHomelab.PASSWORD);
         }
         if (!right) {
             String tried = access.login() instanceof Login.Password ? "password" : "publickey";
-            throw Problem.blocking(ProblemCode.SSH_AUTH_FAILED, who).with("tried", tried).with("offered", "publickey,password").asException();
+            throw Problem.blocking(ProblemCode.SSH_AUTH_FAILED, who)
+                    .with("tried", tried)
+                    .with("offered", "publickey,password")
+                    .asException();
         }
     }
 
     private HostKey key(String machine, SshAccess access) {
         byte[] raw = HexFormat.of().parseHex(Sums.of(("host key of " + machine).getBytes(StandardCharsets.UTF_8)));
         String base64 = Base64.getEncoder().encodeToString(raw);
-        String fingerprint = "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(HexFormat.of().parseHex(Sums.of(raw)));
+        String fingerprint = "SHA256:"
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(HexFormat.of().parseHex(Sums.of(raw)));
         String known = pinned.get(place(access));
-        HostKey.Trust trust = known == null ? HostKey.Trust.UNKNOWN : known.equals(fingerprint) ? HostKey.Trust.PINNED : HostKey.Trust.CHANGED;
+        HostKey.Trust trust = known == null
+                ? HostKey.Trust.UNKNOWN
+                : known.equals(fingerprint) ? HostKey.Trust.PINNED : HostKey.Trust.CHANGED;
         return new HostKey("ssh-ed25519", base64, fingerprint, trust, known == null ? List.of() : List.of(known));
     }
 

@@ -52,7 +52,9 @@ final class PracticeKeychain implements Keychain {
 
     private void refuseLocked() throws ProblemException {
         if (world.<Boolean, ProblemException>ask(now -> world.has(Fault.KEYCHAIN_LOCKED))) {
-            throw Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of()).detail("locked").asException();
+            throw Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of())
+                    .detail("locked")
+                    .asException();
         }
     }
 }

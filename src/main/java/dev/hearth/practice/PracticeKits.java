@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class PracticeKits implements RecoveryKits {
     /** What scrypt takes. */
     private static final Duration DERIVES = Duration.ofSeconds(1);
+
     private final World world;
     private final Map<Path, Kept> kits = new ConcurrentHashMap<>();
 
@@ -43,13 +44,20 @@ final class PracticeKits implements RecoveryKits {
     }
 
     @Override
-    public void write(Path file, Secret passphrase, Map<String, Secret> files) throws ProblemException, InterruptedException {
+    public void write(Path file, Secret passphrase, Map<String, Secret> files)
+            throws ProblemException, InterruptedException {
         world.pass(DERIVES);
         if (world.<Boolean, ProblemException>ask(now -> world.has(Fault.KIT_UNWRITABLE))) {
-            throw Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString())).detail("No space left on device").asException();
+            throw Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString()))
+                    .detail("No space left on device")
+                    .asException();
         }
-        kits.put(file, new Kept(passphrase, new Opened(files, world.<Instant, ProblemException>ask(now -> now)),
-                KnownSums.sum(List.of(String.valueOf(written.incrementAndGet())))));
+        kits.put(
+                file,
+                new Kept(
+                        passphrase,
+                        new Opened(files, world.<Instant, ProblemException>ask(now -> now)),
+                        KnownSums.sum(List.of(String.valueOf(written.incrementAndGet())))));
     }
 
     @Override
@@ -57,7 +65,8 @@ final class PracticeKits implements RecoveryKits {
         world.pass(DERIVES);
         Optional<Kept> kept = kept(file);
         if (kept.filter(kit -> !kit.passphrase().equals(passphrase)).isPresent()) {
-            throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString())).asException();
+            throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString()))
+                    .asException();
         }
         return kept.map(Kept::content);
     }

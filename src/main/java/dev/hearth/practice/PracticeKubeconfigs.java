@@ -27,7 +27,10 @@ final class PracticeKubeconfigs implements Kubeconfigs {
 
     @Override
     public synchronized boolean contains(Path file, String name, Secret kubeconfig) {
-        return Optional.ofNullable(files.get(file)).map(names -> names.get(name)).filter(kubeconfig::equals).isPresent();
+        return Optional.ofNullable(files.get(file))
+                .map(names -> names.get(name))
+                .filter(kubeconfig::equals)
+                .isPresent();
     }
 
     @Override
@@ -50,7 +53,9 @@ final class PracticeKubeconfigs implements Kubeconfigs {
     /** The one that was put there; a played file holds whole kubeconfigs by name. */
     @Override
     public synchronized Secret load(Path file) throws ProblemException {
-        return Optional.ofNullable(files.get(file)).flatMap(names -> names.values().stream().findFirst()).orElseThrow(
-                () -> Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", file.toString())).asException());
+        return Optional.ofNullable(files.get(file))
+                .flatMap(names -> names.values().stream().findFirst())
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", file.toString()))
+                        .asException());
     }
 }

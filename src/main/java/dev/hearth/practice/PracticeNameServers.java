@@ -23,7 +23,8 @@ final class PracticeNameServers implements NameServers {
         world.pass(ROUND_TRIP);
         if (DnsPlay.ZONES.stream().noneMatch(there -> there.name().equals(zone))) {
             String above = world.dns().zone(zone).map(there -> there.name()).orElse("example");
-            throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED, Map.of("zone", zone, "found", above)).asException();
+            throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED, Map.of("zone", zone, "found", above))
+                    .asException();
         }
         return List.of(DnsPlay.FIRST, DnsPlay.SECOND);
     }
@@ -37,7 +38,8 @@ final class PracticeNameServers implements NameServers {
     @Override
     public List<String> resolvedTexts(String name) throws InterruptedException {
         world.pass(ROUND_TRIP);
-        return world.ask(now -> world.has(Fault.SPLIT_HORIZON) ? List.of() : world.dns().texts(DnsPlay.FIRST, name, world.time()));
+        return world.ask(now ->
+                world.has(Fault.SPLIT_HORIZON) ? List.of() : world.dns().texts(DnsPlay.FIRST, name, world.time()));
     }
 
     @Override

@@ -38,7 +38,9 @@ final class PracticeNetwork implements Network {
                 case 6443 -> world.cluster().answering(address, now).isPresent() || world.intruded(address);
                 default -> false;
             };
-            return open ? Reach.State.OPEN : world.mac(address, now).isPresent() ? Reach.State.REFUSED : Reach.State.SILENT;
+            return open
+                    ? Reach.State.OPEN
+                    : world.mac(address, now).isPresent() ? Reach.State.REFUSED : Reach.State.SILENT;
         });
         world.pass(state == Reach.State.SILENT ? timeout : ROUND_TRIP);
         return new Reach(state, state == Reach.State.SILENT ? null : ROUND_TRIP);
@@ -46,12 +48,19 @@ final class PracticeNetwork implements Network {
 
     @Override
     public Optional<ApiAnswer> api(Ipv4 address, Duration timeout) throws ProblemException, InterruptedException {
-        Optional<ApiAnswer> answer = world.ask(now -> world.cluster().answering(address, now)
-                .map(node -> new ApiAnswer(true, world.cluster().sans(), world.cluster().caHash())));
-        boolean refused = answer.isEmpty() && world.<Boolean, RuntimeException>ask(now -> world.mac(address, now).isPresent());
+        Optional<ApiAnswer> answer = world.ask(now -> world.cluster()
+                .answering(address, now)
+                .map(node -> new ApiAnswer(
+                        true, world.cluster().sans(), world.cluster().caHash())));
+        boolean refused = answer.isEmpty()
+                && world.<Boolean, RuntimeException>ask(
+                        now -> world.mac(address, now).isPresent());
         world.pass(answer.isPresent() || refused ? ROUND_TRIP : timeout);
         if (world.<Boolean, RuntimeException>ask(now -> world.intruded(address))) {
-            throw Problem.blocking(ProblemCode.API_NOT_KUBERNETES, Map.of("address", address.toString(), "found", "HTTP 200 text/html")).asException();
+            throw Problem.blocking(
+                            ProblemCode.API_NOT_KUBERNETES,
+                            Map.of("address", address.toString(), "found", "HTTP 200 text/html"))
+                    .asException();
         }
         return answer;
     }
@@ -70,13 +79,18 @@ final class PracticeNetwork implements Network {
 
     @Override
     public List<Neighbour> neighbours() {
-        return world.ask(now -> LongStream.rangeClosed(LAN.hosts().first().bits(), LAN.hosts().last().bits()).mapToObj(Ipv4::new)
-                .flatMap(address -> world.mac(address, now).map(mac -> new Neighbour(address, mac)).stream()).toList());
+        return world.ask(now -> LongStream.rangeClosed(
+                        LAN.hosts().first().bits(), LAN.hosts().last().bits())
+                .mapToObj(Ipv4::new)
+                .flatMap(address -> world.mac(address, now).map(mac -> new Neighbour(address, mac)).stream())
+                .toList());
     }
 
     @Override
     public Optional<String> name(Ipv4 address, Duration timeout) {
-        return address.equals(World.GATEWAY) ? Optional.of("router.home.arpa") : world.node(address).map(node -> node.name() + ".home.arpa");
+        return address.equals(World.GATEWAY)
+                ? Optional.of("router.home.arpa")
+                : world.node(address).map(node -> node.name() + ".home.arpa");
     }
 
     @Override

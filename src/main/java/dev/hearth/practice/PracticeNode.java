@@ -29,12 +29,15 @@ final class PracticeNode {
     private @Nullable K3sService service;
     /** When it is up; null while it has no power. */
     private @Nullable Instant upFrom = Instant.MIN;
+
     private boolean booted = true;
     /** How often it was started. */
     private int boots;
+
     private boolean data;
     /** Whether it has etcd's data, of whichever cluster. */
     private boolean etcd;
+
     private @Nullable SnapshotsPlay snapshots;
     /** Which machine it is of those that were here. */
     private int machine;
@@ -145,7 +148,10 @@ final class PracticeNode {
 
     /** Paths in a folder, in their order. */
     List<String> folder(String path) {
-        return files.keySet().stream().filter(file -> file.startsWith(path + "/")).sorted().toList();
+        return files.keySet().stream()
+                .filter(file -> file.startsWith(path + "/"))
+                .sorted()
+                .toList();
     }
 
     /** Whether it is on and has booted. */

@@ -37,17 +37,25 @@ final class PracticeObjects implements ClusterObjects {
 
     @Override
     public Optional<LiveObject> get(ObjectRef ref) throws ProblemException, InterruptedException {
-        return server.call((cluster, node, now) -> NodesPlay.isNode(ref) ? cluster.nodesPlay().get(ref.name(), now)
+        return server.call((cluster, node, now) -> NodesPlay.isNode(ref)
+                ? cluster.nodesPlay().get(ref.name(), now)
                 : Optional.ofNullable(cluster.objects().get(ref)).map(there -> live(there, cluster, now)));
     }
 
     @Override
-    public List<LiveObject> list(String apiVersion, String kind, String namespace, String labels) throws ProblemException, InterruptedException {
+    public List<LiveObject> list(String apiVersion, String kind, String namespace, String labels)
+            throws ProblemException, InterruptedException {
         return server.call((cluster, node, now) -> Stream.concat(
-                        cluster.objects().values().stream().filter(manifest -> manifest.ref().kind().equals(kind)).map(there -> live(there, cluster, now)),
-                        kind.equals("Pod") ? Stream.concat(RegistryPlay.waiting(cluster, now).stream(), cluster.pods().all(now).stream()) : Stream.empty())
+                        cluster.objects().values().stream()
+                                .filter(manifest -> manifest.ref().kind().equals(kind))
+                                .map(there -> live(there, cluster, now)),
+                        kind.equals("Pod")
+                                ? Stream.concat(
+                                        RegistryPlay.waiting(cluster, now).stream(), cluster.pods().all(now).stream())
+                                : Stream.empty())
                 .filter(object -> object.ref().apiVersion().equals(apiVersion))
-                .filter(object -> namespace.isEmpty() || object.ref().namespace().equals(namespace))
+                .filter(object ->
+                        namespace.isEmpty() || object.ref().namespace().equals(namespace))
                 .filter(object -> selected(object, labels))
                 .toList());
     }
@@ -64,13 +72,20 @@ final class PracticeObjects implements ClusterObjects {
     public void annotate(ObjectRef ref, Map<String, String> annotations) throws ProblemException, InterruptedException {
         server.call((cluster, node, now) -> {
             if (!cluster.objects().containsKey(ref)) {
-                throw Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "practice", "object", ref.toString())).detail("not found").asException();
+                throw Problem.blocking(
+                                ProblemCode.API_REJECTED, Map.of("address", "practice", "object", ref.toString()))
+                        .detail("not found")
+                        .asException();
             }
             Map<String, Object> metadata = new LinkedHashMap<>(Map.of("name", ref.name(), "annotations", annotations));
             if (!ref.namespace().isEmpty()) {
                 metadata.put("namespace", ref.namespace());
             }
-            cluster.applied().patch(Documents.manifest(new LinkedHashMap<>(Map.of("apiVersion", ref.apiVersion(), "kind", ref.kind(), "metadata", metadata))), now);
+            cluster.applied()
+                    .patch(
+                            Documents.manifest(new LinkedHashMap<>(
+                                    Map.of("apiVersion", ref.apiVersion(), "kind", ref.kind(), "metadata", metadata))),
+                            now);
             return ref;
         });
     }
@@ -108,7 +123,10 @@ final class PracticeObjects implements ClusterObjects {
     private void schedule(String name, boolean pods) throws ProblemException, InterruptedException {
         server.call((cluster, node, now) -> {
             if (cluster.memberOf(name).isEmpty()) {
-                throw Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "practice", "object", "Node " + name)).detail("not found").asException();
+                throw Problem.blocking(
+                                ProblemCode.API_REJECTED, Map.of("address", "practice", "object", "Node " + name))
+                        .detail("not found")
+                        .asException();
             }
             cluster.nodesPlay().schedule(name, pods);
             return name;
@@ -151,7 +169,9 @@ final class PracticeObjects implements ClusterObjects {
         Map<String, String> found = object.texts("metadata", "labels");
         return Stream.of(labels.split(",", -1)).filter(term -> !term.isEmpty()).allMatch(term -> {
             int equals = term.indexOf('=');
-            return equals < 0 ? found.containsKey(term) : term.substring(equals + 1).equals(found.get(term.substring(0, equals)));
+            return equals < 0
+                    ? found.containsKey(term)
+                    : term.substring(equals + 1).equals(found.get(term.substring(0, equals)));
         });
     }
 }

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The passwords of the played machines are there from the beginning, for every node; the secret of the played DNS provider is lent to who practises.
+ * The passwords of the played machines are there from the beginning, for every node; the secret of the played DNS
+ * provider is lent to who practises.
  */
 final class PracticeSecrets extends RememberedSecrets {
     private volatile boolean dns;
@@ -23,7 +24,11 @@ final class PracticeSecrets extends RememberedSecrets {
 
     @Override
     protected Optional<Secret> instead(SecretRef ref) {
-        boolean password = ref.equals(SecretRef.recoveryPassphrase()) || ref.name().endsWith("/sudo-password") || ref.name().endsWith("/ssh-password");
-        return password || (dns && ref.equals(SecretRef.dnsCredential())) ? Optional.of(PracticeHomelab.PASSWORD) : Optional.empty();
+        boolean password = ref.equals(SecretRef.recoveryPassphrase())
+                || ref.name().endsWith("/sudo-password")
+                || ref.name().endsWith("/ssh-password");
+        return password || (dns && ref.equals(SecretRef.dnsCredential()))
+                ? Optional.of(PracticeHomelab.PASSWORD)
+                : Optional.empty();
     }
 }

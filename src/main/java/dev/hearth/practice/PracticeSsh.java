@@ -16,11 +16,16 @@ final class PracticeSsh implements DesktopSsh {
 
     @Override
     public Configured configured() {
-        return new Configured(world.nodes().stream().map(node -> new SshHost(node.name(), node.address().toString(), "admin", "", "", "", false)).toList(), List.of());
+        return new Configured(
+                world.nodes().stream()
+                        .map(node -> new SshHost(node.name(), node.address().toString(), "admin", "", "", "", false))
+                        .toList(),
+                List.of());
     }
 
     @Override
     public Optional<List<AgentKey>> agentKeys() {
-        return Optional.of(List.of(new AgentKey("ssh-ed25519", "SHA256:practiceOnlyNobodysKeyAAAAAAAAAAAAAAAAAAAAAA", "practice")));
+        return Optional.of(List.of(
+                new AgentKey("ssh-ed25519", "SHA256:practiceOnlyNobodysKeyAAAAAAAAAAAAAAAAAAAAAA", "practice")));
     }
 }

@@ -14,6 +14,7 @@ final class Scenes {
     private static final String DOMAIN = "home.example.com";
     /** The one of Amazon's documentation. */
     private static final String KEY_ID = "AKIAIOSFODNN7EXAMPLE";
+
     private static final String REPOSITORY = "git@git.example.com:home/cluster.git";
 
     private Scenes() {}
@@ -29,9 +30,11 @@ final class Scenes {
 
     /** The same plan with what is missing for it; what was entered and will do stays. */
     static ClusterDraft prepared(Fault fault, ClusterDraft draft) {
-        Platform platform = draft.platform().wanted() ? draft.platform() : draft.platform().withScope("");
+        Platform platform =
+                draft.platform().wanted() ? draft.platform() : draft.platform().withScope("");
         return switch (fault) {
-            case DNS_KEY_READ_ONLY, SPLIT_HORIZON, ACME_RATE_LIMIT -> draft.withPlatform(platform.withCertificates(byRoute53(platform.certificates())));
+            case DNS_KEY_READ_ONLY, SPLIT_HORIZON, ACME_RATE_LIMIT ->
+                draft.withPlatform(platform.withCertificates(byRoute53(platform.certificates())));
             case GIT_HOST_KEY_CHANGED -> draft.withPlatform(platform.withGit(bySsh(platform.git())));
             default -> draft;
         };
@@ -39,12 +42,19 @@ final class Scenes {
 
     private static Certificates byRoute53(Certificates now) {
         Route53 key = now.route53();
-        boolean served = DnsPlay.ZONES.stream().anyMatch(zone -> ("." + now.domain().strip()).endsWith("." + zone.name()));
-        return new Certificates(served ? now.domain() : DOMAIN, now.email(), "route53",
-                key.accessKeyId().isBlank() ? new Route53(KEY_ID, key.zone(), key.region()) : key, now.rfc2136());
+        boolean served =
+                DnsPlay.ZONES.stream().anyMatch(zone -> ("." + now.domain().strip()).endsWith("." + zone.name()));
+        return new Certificates(
+                served ? now.domain() : DOMAIN,
+                now.email(),
+                "route53",
+                key.accessKeyId().isBlank() ? new Route53(KEY_ID, key.zone(), key.region()) : key,
+                now.rfc2136());
     }
 
     private static Git bySsh(Git now) {
-        return now.kind().strip().equals("ssh") && !now.place().isBlank() ? now : new Git("ssh", REPOSITORY, now.branch(), now.key(), now.user(), now.ca());
+        return now.kind().strip().equals("ssh") && !now.place().isBlank()
+                ? now
+                : new Git("ssh", REPOSITORY, now.branch(), now.key(), now.user(), now.ca());
     }
 }

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The controller of Sealed Secrets: it opens with the keys that were in the cluster when it started, by the same code that seals. */
+/**
+ * The controller of Sealed Secrets: it opens with the keys that were in the cluster when it started, by the same code
+ * that seals.
+ */
 final class SealedSecretsPlay {
     private final PracticeCluster cluster;
     private final Map<ObjectRef, String> opened = new TreeMap<>(Comparator.comparing(ObjectRef::toString));
@@ -63,7 +66,9 @@ final class SealedSecretsPlay {
     }
 
     private Optional<Instant> begun(Instant now) {
-        return Controllers.ready(SealedSecrets.CONTROLLER, cluster, now) ? cluster.pods().begun(SealedSecrets.CONTROLLER, now) : Optional.empty();
+        return Controllers.ready(SealedSecrets.CONTROLLER, cluster, now)
+                ? cluster.pods().begun(SealedSecrets.CONTROLLER, now)
+                : Optional.empty();
     }
 
     private boolean current(ObjectRef ref) {
@@ -77,19 +82,29 @@ final class SealedSecretsPlay {
         Map<String, Secret> data = new TreeMap<>();
         Map<String, String> encrypted = object.texts("spec", "encryptedData");
         Scope scope = Scope.of(object.texts("metadata", "annotations"));
-        encrypted.forEach((key, text) -> keys.flatMap(all -> all.unseal(text, scope, sealed.ref().namespace(), sealed.ref().name()))
+        encrypted.forEach((key, text) -> keys.flatMap(all -> all.unseal(
+                        text, scope, sealed.ref().namespace(), sealed.ref().name()))
                 .ifPresent(value -> data.put(key, value)));
-        return data.size() < encrypted.size() ? Optional.empty() : Optional.of(SealedSecrets.secret(secret(sealed.ref()),
-                object.text("spec", "template", "type").orElse("Opaque"), object.texts("spec", "template", "metadata", "labels"), data));
+        return data.size() < encrypted.size()
+                ? Optional.empty()
+                : Optional.of(SealedSecrets.secret(
+                        secret(sealed.ref()),
+                        object.text("spec", "template", "type").orElse("Opaque"),
+                        object.texts("spec", "template", "metadata", "labels"),
+                        data));
     }
 
     private Optional<SealingKeys> keys(Instant begun) {
         List<SealingKey> keys = cluster.objects().values().stream()
-                .filter(manifest -> manifest.ref().kind().equals("Secret") && manifest.ref().namespace().equals(SealedSecrets.NAMESPACE))
-                .filter(manifest -> !cluster.applied().life(manifest.ref(), begun).created().isAfter(begun))
+                .filter(manifest -> manifest.ref().kind().equals("Secret")
+                        && manifest.ref().namespace().equals(SealedSecrets.NAMESPACE))
+                .filter(manifest ->
+                        !cluster.applied().life(manifest.ref(), begun).created().isAfter(begun))
                 .map(manifest -> new LiveObject(manifest.ref(), Documents.content(manifest)))
-                .filter(secret -> "active".equals(secret.texts("metadata", "labels").get(SealedSecrets.KEY_LABEL)))
-                .map(SealedSecrets::key).toList();
+                .filter(secret ->
+                        "active".equals(secret.texts("metadata", "labels").get(SealedSecrets.KEY_LABEL)))
+                .map(SealedSecrets::key)
+                .toList();
         return keys.isEmpty() ? Optional.empty() : Optional.of(new SealingKeys(keys));
     }
 

@@ -7,7 +7,10 @@ import dev.hearth.port.ObjectRef;
 import java.time.Instant;
 import java.util.Map;
 
-/** k3s's ServiceLB in the played cluster: its DaemonSet is there while a server runs that has it on, and goes with the last one. */
+/**
+ * k3s's ServiceLB in the played cluster: its DaemonSet is there while a server runs that has it on, and goes with the
+ * last one.
+ */
 final class ServiceLbPlay {
     private static final ObjectRef SET = new ObjectRef("apps/v1", "DaemonSet", "kube-system", "svclb-traefik-practice");
     private final PracticeCluster cluster;
@@ -17,7 +20,9 @@ final class ServiceLbPlay {
     }
 
     void tick(Instant now) {
-        boolean on = cluster.servers(now).stream().filter(node -> cluster.up(node, now)).anyMatch(node -> K3sSettings.has(node.service().flags().values(), "servicelb"));
+        boolean on = cluster.servers(now).stream()
+                .filter(node -> cluster.up(node, now))
+                .anyMatch(node -> K3sSettings.has(node.service().flags().values(), "servicelb"));
         boolean there = cluster.objects().containsKey(SET);
         if (on && !there) {
             cluster.applied().edit(manifest(), "k3s", now);
@@ -27,7 +32,18 @@ final class ServiceLbPlay {
     }
 
     private static Manifest manifest() {
-        return Documents.manifest(Map.of("apiVersion", SET.apiVersion(), "kind", SET.kind(),
-                "metadata", Map.of("name", SET.name(), "namespace", SET.namespace(), "labels", Map.of("svccontroller.k3s.cattle.io/svcname", "traefik"))));
+        return Documents.manifest(Map.of(
+                "apiVersion",
+                SET.apiVersion(),
+                "kind",
+                SET.kind(),
+                "metadata",
+                Map.of(
+                        "name",
+                        SET.name(),
+                        "namespace",
+                        SET.namespace(),
+                        "labels",
+                        Map.of("svccontroller.k3s.cattle.io/svcname", "traefik"))));
     }
 }

@@ -65,8 +65,14 @@ final class SnapshotsPlay {
 
     private String list(Instant now) {
         StringBuilder text = new StringBuilder("survey=1\n");
-        files.forEach((name, saved) -> text.append("snapshot=6381600 ").append(saved.made().getEpochSecond()).append(' ').append(name).append('\n'));
-        boolean own = node.file(K3sPaths.RESTORE).filter(mark -> !mark.text().startsWith(Snapshot.now(node.name()) + " ")).isEmpty();
+        files.forEach((name, saved) -> text.append("snapshot=6381600 ")
+                .append(saved.made().getEpochSecond())
+                .append(' ')
+                .append(name)
+                .append('\n'));
+        boolean own = node.file(K3sPaths.RESTORE)
+                .filter(mark -> !mark.text().startsWith(Snapshot.now(node.name()) + " "))
+                .isEmpty();
         if (node.etcd() && own) {
             text.append("now=6381600 ").append(now.getEpochSecond()).append('\n');
         }
@@ -85,7 +91,8 @@ final class SnapshotsPlay {
     /** Whoever asks again waits for the one that is at work. */
     void begin(List<String> words, Instant now) {
         if (reset == null) {
-            reset = new Reset(words, now.plus(RESET), node.file(K3sPaths.RESTORE).isEmpty());
+            reset = new Reset(
+                    words, now.plus(RESET), node.file(K3sPaths.RESTORE).isEmpty());
             mark(words.getLast());
             node.keepEtcd(words.get(1).isEmpty());
         }
@@ -111,13 +118,23 @@ final class SnapshotsPlay {
         }
     }
 
-    /** k3s refuses a configuration with another server's address, and one that runs; here, a file that was written over is no snapshot any more. */
+    /**
+     * k3s refuses a configuration with another server's address, and one that runs; here, a file that was written over
+     * is no snapshot any more.
+     */
     private void end(Reset done, Instant now) {
         String path = done.words().get(1);
-        boolean alone = node.file(done.words().getFirst()).flatMap(file -> K3sConfig.parse(file.text()))
-                .filter(config -> !config.values().containsKey("server")).isPresent();
-        Saved saved = path.isEmpty() ? new Saved(now, world.cluster().content()) : files.get(path.substring(path.lastIndexOf('/') + 1));
-        if (alone && saved != null && node.file(path).isEmpty() && !node.service().running()) {
+        boolean alone = node.file(done.words().getFirst())
+                .flatMap(file -> K3sConfig.parse(file.text()))
+                .filter(config -> !config.values().containsKey("server"))
+                .isPresent();
+        Saved saved = path.isEmpty()
+                ? new Saved(now, world.cluster().content())
+                : files.get(path.substring(path.lastIndexOf('/') + 1));
+        if (alone
+                && saved != null
+                && node.file(path).isEmpty()
+                && !node.service().running()) {
             world.cluster().resetTo(node, saved.content(), now);
             node.keepEtcd(true);
             mark(done.words().get(3));
@@ -128,8 +145,12 @@ final class SnapshotsPlay {
     }
 
     private CommandResult reset(String mark) {
-        return node.file(K3sPaths.RESTORE).filter(file -> file.text().strip().equals(mark)).isPresent() ? said("")
-                : new CommandResult(1, "", "level=fatal msg=\"starting kubernetes: preparing server: start managed database\"\n");
+        return node.file(K3sPaths.RESTORE)
+                        .filter(file -> file.text().strip().equals(mark))
+                        .isPresent()
+                ? said("")
+                : new CommandResult(
+                        1, "", "level=fatal msg=\"starting kubernetes: preparing server: start managed database\"\n");
     }
 
     private CommandResult clear(String mark) {

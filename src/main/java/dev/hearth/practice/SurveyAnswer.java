@@ -63,9 +63,17 @@ final class SurveyAnswer {
         say(text, "time.now", String.format(Locale.ROOT, "%d.%09d", clock.getEpochSecond(), clock.getNano()));
         say(text, "time.synced", clock.equals(arrived) ? "yes" : "no");
         say(text, "id.hostname", node.name());
-        say(text, "id.machine", Sums.of(node.name().getBytes(java.nio.charset.StandardCharsets.UTF_8)).substring(0, 32));
+        say(
+                text,
+                "id.machine",
+                Sums.of(node.name().getBytes(java.nio.charset.StandardCharsets.UTF_8))
+                        .substring(0, 32));
         say(text, "net.address", "eth0 " + node.address() + "/24 static");
-        world.cluster().kubeVip().announcer(vip(asked), arrived).filter(node::equals).ifPresent(holder -> say(text, "net.address", "eth0 " + vip(asked) + "/32 static"));
+        world.cluster()
+                .kubeVip()
+                .announcer(vip(asked), arrived)
+                .filter(node::equals)
+                .ifPresent(holder -> say(text, "net.address", "eth0 " + vip(asked) + "/32 static"));
         if (MendPlay.has(world, node, Fault.OLD_VIP) && world.contested(vip(asked))) {
             say(text, "net.address", "eth0 " + vip(asked) + "/32 static");
         }
@@ -84,8 +92,11 @@ final class SurveyAnswer {
             mac.ifPresent(found -> say(text, "net.ping", address + " 0 0." + (3 + Math.floorMod(found.hashCode(), 5))));
             mac.ifPresent(found -> say(text, "net.neighbour", address + " " + found));
         }
-        new PracticeNetwork(world).neighbours().stream().filter(neighbour -> !neighbour.address().equals(node.address()))
-                .forEach(neighbour -> say(text, "net.seen", neighbour.address() + " " + neighbour.mac() + " 20"));
+        new PracticeNetwork(world)
+                .neighbours().stream()
+                        .filter(neighbour -> !neighbour.address().equals(node.address()))
+                        .forEach(neighbour ->
+                                say(text, "net.seen", neighbour.address() + " " + neighbour.mac() + " 20"));
         words(asked, 2).forEach(url -> say(text, "net.out", url + " 0 200"));
         return text.append("end=ok\n").toString();
     }
@@ -94,27 +105,55 @@ final class SurveyAnswer {
     private static void k3s(StringBuilder text, PracticeNode node, String authority) {
         String unit = node.service().unit();
         if (!unit.isEmpty()) {
-            String active = node.service().show(unit).lines().filter(line -> line.startsWith("ActiveState=")).findFirst().orElse("").replace("ActiveState=", "");
+            String active = node.service()
+                    .show(unit)
+                    .lines()
+                    .filter(line -> line.startsWith("ActiveState="))
+                    .findFirst()
+                    .orElse("")
+                    .replace("ActiveState=", "");
             say(text, "old.unit", unit + " " + active);
         }
         node.file(K3sPaths.CONFIG)
-                .ifPresent(file -> say(text, "old.config", file.text().lines().filter(line -> line.startsWith(MARK)).findFirst()
-                .map(line -> line.substring(MARK.length())).orElse("foreign")));
-        node.service().config().map(config -> config.values().get("node-name")).ifPresent(name -> say(text, "old.name", name));
-        node.service().config().stream().flatMap(config -> config.lists().getOrDefault("etcd-arg", List.of()).stream())
-                .filter(item -> item.startsWith(ELECTION)).forEach(item -> say(text, "old.election", item.substring(ELECTION.length())));
+                .ifPresent(file -> say(
+                        text,
+                        "old.config",
+                        file.text()
+                                .lines()
+                                .filter(line -> line.startsWith(MARK))
+                                .findFirst()
+                                .map(line -> line.substring(MARK.length()))
+                                .orElse("foreign")));
+        node.service()
+                .config()
+                .map(config -> config.values().get("node-name"))
+                .ifPresent(name -> say(text, "old.name", name));
+        node.service().config().stream()
+                .flatMap(config -> config.lists().getOrDefault("etcd-arg", List.of()).stream())
+                .filter(item -> item.startsWith(ELECTION))
+                .forEach(item -> say(text, "old.election", item.substring(ELECTION.length())));
         if (node.data()) {
             if (node.etcd()) {
                 say(text, "old.data", "server");
                 say(text, "old.data", "etcd");
-                node.service().flags().values().getOrDefault("node-ip", List.of()).forEach(address -> say(text, "old.address", address));
+                node.service()
+                        .flags()
+                        .values()
+                        .getOrDefault("node-ip", List.of())
+                        .forEach(address -> say(text, "old.address", address));
             }
             say(text, "old.data", "agent");
         }
         if (node.data()) {
-            say(text, "old.authority", node.file(K3sPaths.TOKEN).map(token -> token.text().replaceAll("^K10|::(?s:.*)", "")).orElse(authority));
+            say(
+                    text,
+                    "old.authority",
+                    node.file(K3sPaths.TOKEN)
+                            .map(token -> token.text().replaceAll("^K10|::(?s:.*)", ""))
+                            .orElse(authority));
         }
-        node.file(K3sPaths.RESTORE).ifPresent(mark -> say(text, "old.restore", mark.text().strip()));
+        node.file(K3sPaths.RESTORE)
+                .ifPresent(mark -> say(text, "old.restore", mark.text().strip()));
         if (node.service().running()) {
             say(text, "net.port", "tcp 6443 k3s-server");
             say(text, "net.port", "tcp 10250 k3s-server");
@@ -126,7 +165,11 @@ final class SurveyAnswer {
     }
 
     private static List<String> words(List<String> asked, int place) {
-        return asked.size() <= place ? List.of() : Arrays.stream(asked.get(place).split(" +")).filter(word -> !word.isEmpty()).toList();
+        return asked.size() <= place
+                ? List.of()
+                : Arrays.stream(asked.get(place).split(" +"))
+                        .filter(word -> !word.isEmpty())
+                        .toList();
     }
 
     private static void say(StringBuilder text, String key, String value) {

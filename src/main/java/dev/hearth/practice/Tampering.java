@@ -34,25 +34,41 @@ final class Tampering {
         switch (fault) {
             case SAN_MISSING -> {
                 String name = "\"" + vip + "\"";
-                configs(now, on ? text -> text.replace(name + ", ", "").replace(", " + name, "").replace("[" + name + "]", "[]")
-                        : text -> text.contains(name + ",") || text.contains(name + "]") ? text : text.replaceFirst("tls-san: \\[", "tls-san: [" + name + ", "));
+                configs(
+                        now,
+                        on
+                                ? text -> text.replace(name + ", ", "")
+                                        .replace(", " + name, "")
+                                        .replace("[" + name + "]", "[]")
+                                : text -> text.contains(name + ",") || text.contains(name + "]")
+                                        ? text
+                                        : text.replaceFirst("tls-san: \\[", "tls-san: [" + name + ", "));
                 world.cluster().certifyAnew();
             }
-            case SERVICE_LB_ON -> world.node(NODE).ifPresent(node -> {
-                if (on) {
-                    node.write(DROP_IN, new PracticeNode.Content(Secret.of("disable: [\"traefik\"]\n"), "0600"), now);
-                } else {
-                    node.delete(DROP_IN);
-                }
-                node.service().restart(now);
-            });
+            case SERVICE_LB_ON ->
+                world.node(NODE).ifPresent(node -> {
+                    if (on) {
+                        node.write(
+                                DROP_IN, new PracticeNode.Content(Secret.of("disable: [\"traefik\"]\n"), "0600"), now);
+                    } else {
+                        node.delete(DROP_IN);
+                    }
+                    node.service().restart(now);
+                });
             case SEALING_KEY_LOST -> {
                 if (on) {
-                    world.cluster().objects().values().stream().filter(Tampering::key).toList().forEach(key -> world.cluster().applied().delete(key.ref()));
+                    world.cluster().objects().values().stream()
+                            .filter(Tampering::key)
+                            .toList()
+                            .forEach(key -> world.cluster().applied().delete(key.ref()));
                 }
             }
-            case CERTIFICATES_OLD -> world.nodes().stream().filter(world.cluster()::member)
-                    .forEach(node -> node.service().certificate(on ? new PlayedCertificate(now.plus(LEFT)) : PlayedCertificate.signed(now)));
+            case CERTIFICATES_OLD ->
+                world.nodes().stream()
+                        .filter(world.cluster()::member)
+                        .forEach(node -> node.service()
+                                .certificate(
+                                        on ? new PlayedCertificate(now.plus(LEFT)) : PlayedCertificate.signed(now)));
             default -> {}
         }
     }
@@ -70,7 +86,11 @@ final class Tampering {
     }
 
     private static boolean key(Manifest manifest) {
-        return manifest.ref().kind().equals("Secret") && manifest.ref().namespace().equals(SealedSecrets.NAMESPACE)
-                && "active".equals(new LiveObject(manifest.ref(), Documents.content(manifest)).texts("metadata", "labels").get(SealedSecrets.KEY_LABEL));
+        return manifest.ref().kind().equals("Secret")
+                && manifest.ref().namespace().equals(SealedSecrets.NAMESPACE)
+                && "active"
+                        .equals(new LiveObject(manifest.ref(), Documents.content(manifest))
+                                .texts("metadata", "labels")
+                                .get(SealedSecrets.KEY_LABEL));
     }
 }

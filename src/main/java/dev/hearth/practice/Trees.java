@@ -11,7 +11,11 @@ final class Trees {
     /** Both, where they say different things the second. */
     static Map<String, Object> merged(Map<String, Object> first, Map<String, Object> second) {
         Map<String, Object> merged = new LinkedHashMap<>(first);
-        second.forEach((key, value) -> merged.put(key, (first.get(key) instanceof Map && value instanceof Map) ? merged(map(first.get(key)), map(value)) : value));
+        second.forEach((key, value) -> merged.put(
+                key,
+                (first.get(key) instanceof Map && value instanceof Map)
+                        ? merged(map(first.get(key)), map(value))
+                        : value));
         return merged;
     }
 

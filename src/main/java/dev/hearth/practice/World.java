@@ -24,6 +24,7 @@ final class World {
     private final DnsPlay dns = new DnsPlay();
     /** With when each began. */
     private final Map<Fault, Instant> faults = new ConcurrentHashMap<>();
+
     private Instant ticked;
     private @Nullable Ipv4 intruder;
     private @Nullable Tampering tampering;
@@ -43,7 +44,8 @@ final class World {
 
     synchronized <T, E extends Exception> T ask(Moment<T, E> moment) throws E {
         Instant now = clock.now();
-        // A window that was left open over night: nothing more happens after so long, and nobody should wait for half a million ticks.
+        // A window that was left open over night: nothing more happens after so long, and nobody should wait for half a
+        // million ticks.
         if (ticked.isBefore(now.minus(SETTLED))) {
             ticked = now.minus(SETTLED);
         }
@@ -82,7 +84,9 @@ final class World {
 
     Optional<PracticeNode> node(String hostOrAddress) {
         return nodes.stream()
-                .filter(node -> hostOrAddress.equals(node.name()) || hostOrAddress.equals(node.name() + ".home") || hostOrAddress.equals(node.address().toString()))
+                .filter(node -> hostOrAddress.equals(node.name())
+                        || hostOrAddress.equals(node.name() + ".home")
+                        || hostOrAddress.equals(node.address().toString()))
                 .findFirst();
     }
 
@@ -96,7 +100,8 @@ final class World {
 
     /** What is done to a cluster is left undone while there is none. */
     void set(Fault fault, boolean on, Instant now) {
-        boolean changes = on ? possible(fault, now) && faults.putIfAbsent(fault, now) == null : faults.remove(fault) != null;
+        boolean changes =
+                on ? possible(fault, now) && faults.putIfAbsent(fault, now) == null : faults.remove(fault) != null;
         if (changes && tampering != null) {
             tampering.set(fault, on, now);
         }
@@ -106,7 +111,9 @@ final class World {
     }
 
     boolean possible(Fault fault, Instant now) {
-        return fault == Fault.OLD_VIP ? !cluster.begun() : !fault.needsCluster() || (tampering != null && tampering.possible(now));
+        return fault == Fault.OLD_VIP
+                ? !cluster.begun()
+                : !fault.needsCluster() || (tampering != null && tampering.possible(now));
     }
 
     /** @param address the shared one, which others take and which the API's certificate loses */
@@ -134,10 +141,20 @@ final class World {
             return Optional.of(INTRUDER_MAC);
         }
         if (has(Fault.OLD_VIP) && contested(address)) {
-            return nodes.stream().filter(node -> MendPlay.has(this, node, Fault.OLD_VIP) && node.powered(now)).map(PracticeNode::mac).findFirst();
+            return nodes.stream()
+                    .filter(node -> MendPlay.has(this, node, Fault.OLD_VIP) && node.powered(now))
+                    .map(PracticeNode::mac)
+                    .findFirst();
         }
-        return node(address).filter(node -> node.powered(now)).or(() -> cluster.kubeVip().announcer(address, now)).map(PracticeNode::mac)
-                .or(() -> TraefikPlay.announced(address, cluster, now) ? nodes.stream().filter(node -> cluster.ready(node, now))
-                        .map(PracticeNode::mac).findFirst() : Optional.empty());
+        return node(address)
+                .filter(node -> node.powered(now))
+                .or(() -> cluster.kubeVip().announcer(address, now))
+                .map(PracticeNode::mac)
+                .or(() -> TraefikPlay.announced(address, cluster, now)
+                        ? nodes.stream()
+                                .filter(node -> cluster.ready(node, now))
+                                .map(PracticeNode::mac)
+                                .findFirst()
+                        : Optional.empty());
     }
 }

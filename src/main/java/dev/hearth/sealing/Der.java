@@ -51,7 +51,9 @@ final class Der {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write((arcs[0] * 40) + arcs[1]);
         for (int i = 2; i < arcs.length; i++) {
-            for (int shift = ((31 - Integer.numberOfLeadingZeros(Math.max(1, arcs[i]))) / 7) * 7; shift >= 0; shift -= 7) {
+            for (int shift = ((31 - Integer.numberOfLeadingZeros(Math.max(1, arcs[i]))) / 7) * 7;
+                    shift >= 0;
+                    shift -= 7) {
                 out.write(((arcs[i] >> shift) & 0x7f) | (shift > 0 ? 0x80 : 0));
             }
         }

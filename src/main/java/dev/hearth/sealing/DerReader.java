@@ -5,11 +5,15 @@ import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
-/** Takes DER (ITU-T X.690) apart, one element after the other. What is not as it is asked for is an IllegalArgumentException. */
+/**
+ * Takes DER (ITU-T X.690) apart, one element after the other. What is not as it is asked for is an
+ * IllegalArgumentException.
+ */
 final class DerReader {
     private static final int LONG = 0x80;
     /** No certificate is longer than three octets can say. */
     private static final int MOST_OCTETS = 3;
+
     private final ByteBuffer bytes;
 
     DerReader(byte[] bytes) {

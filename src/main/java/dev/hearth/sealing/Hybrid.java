@@ -14,8 +14,8 @@ import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Upstream's HybridEncrypt and HybridDecrypt (pkg/crypto/crypto.go): the length of the RSA part in two bytes, the session key by
- * RSA-OAEP, the value by AES-GCM with that key.
+ * Upstream's HybridEncrypt and HybridDecrypt (pkg/crypto/crypto.go): the length of the RSA part in two bytes, the
+ * session key by RSA-OAEP, the value by AES-GCM with that key.
  */
 final class Hybrid {
     private static final int LENGTH_BYTES = 2;
@@ -32,7 +32,11 @@ final class Hybrid {
         try {
             byte[] rsa = rsa(Cipher.ENCRYPT_MODE, publicKey, label).doFinal(session);
             byte[] aes = aes(Cipher.ENCRYPT_MODE, session).doFinal(plain);
-            return ByteBuffer.allocate(LENGTH_BYTES + rsa.length + aes.length).putShort((short) rsa.length).put(rsa).put(aes).array();
+            return ByteBuffer.allocate(LENGTH_BYTES + rsa.length + aes.length)
+                    .putShort((short) rsa.length)
+                    .put(rsa)
+                    .put(aes)
+                    .array();
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has RSA-OAEP and AES-GCM", e);
         } finally {
@@ -40,15 +44,21 @@ final class Hybrid {
         }
     }
 
-    /** @throws GeneralSecurityException when it was sealed for another key or place, or is damaged; upstream does not tell which either */
+    /**
+     * @throws GeneralSecurityException when it was sealed for another key or place, or is damaged; upstream does not
+     *     tell which either
+     */
     static byte[] decrypt(Key privateKey, byte[] sealed, byte[] label) throws GeneralSecurityException {
-        int length = sealed.length < LENGTH_BYTES ? sealed.length : Short.toUnsignedInt(ByteBuffer.wrap(sealed).getShort());
+        int length = sealed.length < LENGTH_BYTES
+                ? sealed.length
+                : Short.toUnsignedInt(ByteBuffer.wrap(sealed).getShort());
         if (sealed.length < LENGTH_BYTES + length) {
             throw new GeneralSecurityException("too short");
         }
         byte[] session = rsa(Cipher.DECRYPT_MODE, privateKey, label).doFinal(sealed, LENGTH_BYTES, length);
         try {
-            return aes(Cipher.DECRYPT_MODE, session).doFinal(sealed, LENGTH_BYTES + length, sealed.length - LENGTH_BYTES - length);
+            return aes(Cipher.DECRYPT_MODE, session)
+                    .doFinal(sealed, LENGTH_BYTES + length, sealed.length - LENGTH_BYTES - length);
         } finally {
             Arrays.fill(session, (byte) 0);
         }
@@ -57,7 +67,10 @@ final class Hybrid {
     /** MGF1 with SHA-256 must be said: Java's own default for this cipher is SHA-1, which Go does not open. */
     private static Cipher rsa(int mode, Key key, byte[] label) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("RSA/ECB/OAEPPadding");
-        cipher.init(mode, key, new OAEPParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, new PSource.PSpecified(label)));
+        cipher.init(
+                mode,
+                key,
+                new OAEPParameterSpec("SHA-256", "MGF1", MGF1ParameterSpec.SHA256, new PSource.PSpecified(label)));
         return cipher;
     }
 

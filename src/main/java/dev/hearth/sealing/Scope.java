@@ -4,7 +4,10 @@ package dev.hearth.sealing;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/** Where a sealed value may be unsealed; it is bound to that place by the label of the encryption (docs/facts.md, Sealed Secrets: scopes). */
+/**
+ * Where a sealed value may be unsealed; it is bound to that place by the label of the encryption (docs/facts.md, Sealed
+ * Secrets: scopes).
+ */
 public enum Scope {
     /** Only under this name in this namespace. */
     STRICT,

@@ -20,8 +20,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * The public half of a sealing key: enough to seal, of no use to unseal. It is taken apart by hand (RFC 5280, 4.1), because the controller's
- * own certificates name nobody, and Java refuses one without an issuer.
+ * The public half of a sealing key: enough to seal, of no use to unseal. It is taken apart by hand (RFC 5280, 4.1),
+ * because the controller's own certificates name nobody, and Java refuses one without an issuer.
  */
 public final class SealingCertificate {
     private static final int SEQUENCE = 0x30;
@@ -56,7 +56,8 @@ public final class SealingCertificate {
         Instant until = time(validity);
         body.content(SEQUENCE);
         try {
-            if (KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(body.whole(SEQUENCE))) instanceof RSAPublicKey key) {
+            if (KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(body.whole(SEQUENCE)))
+                    instanceof RSAPublicKey key) {
                 return new SealingCertificate(encoded, key, from, until);
             }
             throw new IllegalArgumentException("a certificate without an RSA key");
@@ -75,7 +76,8 @@ public final class SealingCertificate {
             text = new String(validity.content(TIME), StandardCharsets.US_ASCII);
         }
         try {
-            return LocalDateTime.parse(text, DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'", Locale.ROOT)).toInstant(ZoneOffset.UTC);
+            return LocalDateTime.parse(text, DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'", Locale.ROOT))
+                    .toInstant(ZoneOffset.UTC);
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("no time of a certificate", e);
         }

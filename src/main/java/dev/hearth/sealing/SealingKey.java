@@ -24,6 +24,7 @@ public final class SealingKey {
     private static final Duration VALID = Duration.ofDays(3650);
     /** Clocks differ; the controller takes no key from the future. */
     private static final Duration BEFORE = Duration.ofHours(1);
+
     private static final byte[] RSA = Der.sequence(Der.oid(1, 2, 840, 113549, 1, 1, 1), Der.NULL);
 
     private final SealingCertificate certificate;
@@ -45,7 +46,8 @@ public final class SealingKey {
             generator.initialize(bits);
             KeyPair keys = generator.generateKeyPair();
             byte[] certificate = SelfSigned.certificate(keys, "hearth", now.minus(BEFORE), now.plus(VALID));
-            return new SealingKey(SealingCertificate.parse(new Pem("CERTIFICATE", certificate).text()), (RSAPrivateKey) keys.getPrivate());
+            return new SealingKey(SealingCertificate.parse(new Pem("CERTIFICATE", certificate).text()), (RSAPrivateKey)
+                    keys.getPrivate());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java makes RSA keys", e);
         }
@@ -72,7 +74,9 @@ public final class SealingKey {
     }
 
     private static RSAPrivateKey privateKey(Pem pem) {
-        byte[] pkcs8 = pem.label().equals("RSA PRIVATE KEY") ? Der.sequence(Der.integer(BigInteger.ZERO), RSA, Der.octets(pem.content())) : pem.content();
+        byte[] pkcs8 = pem.label().equals("RSA PRIVATE KEY")
+                ? Der.sequence(Der.integer(BigInteger.ZERO), RSA, Der.octets(pem.content()))
+                : pem.content();
         try {
             return (RSAPrivateKey) KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
@@ -93,7 +97,8 @@ public final class SealingKey {
     /** Empty when it was sealed for another key, another place, or is damaged. */
     public Optional<Secret> unseal(String sealed, Scope scope, String namespace, String name) {
         try {
-            return Optional.of(Secret.of(Hybrid.decrypt(key, Base64.getDecoder().decode(sealed), scope.label(namespace, name))));
+            return Optional.of(
+                    Secret.of(Hybrid.decrypt(key, Base64.getDecoder().decode(sealed), scope.label(namespace, name))));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             return Optional.empty();
         }

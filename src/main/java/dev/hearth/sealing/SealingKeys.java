@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 
 /** All sealing keys of a cluster, the newest first. The newest seals, each of them unseals. */
 public final class SealingKeys {
-    private static final Comparator<SealingKey> NEWEST_FIRST = Comparator.comparing((SealingKey key) -> key.certificate().from()).reversed()
+    private static final Comparator<SealingKey> NEWEST_FIRST = Comparator.comparing(
+                    (SealingKey key) -> key.certificate().from())
+            .reversed()
             .thenComparing(key -> key.certificate().fingerprint());
     private final List<SealingKey> all;
 
@@ -37,7 +39,9 @@ public final class SealingKeys {
 
     /** Empty when no key opens it in this place. */
     public Optional<Secret> unseal(String sealed, Scope scope, String namespace, String name) {
-        return all.stream().flatMap(key -> key.unseal(sealed, scope, namespace, name).stream()).findFirst();
+        return all.stream()
+                .flatMap(key -> key.unseal(sealed, scope, namespace, name).stream())
+                .findFirst();
     }
 
     @Override

@@ -12,16 +12,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a step says as evidence or reason, for people. Steps, journals and reports have it in English; those words are the keys here, as in gettext:
- * a part that reads like an entry of {@code evidence.properties} is shown as the reader's language has it, with the same values. Everything else
- * stays as it is: names, numbers, and what other programs said.
+ * What a step says as evidence or reason, for people. Steps, journals and reports have it in English; those words are
+ * the keys here, as in gettext: a part that reads like an entry of {@code evidence.properties} is shown as the reader's
+ * language has it, with the same values. Everything else stays as it is: names, numbers, and what other programs said.
  */
 public final class EvidenceText {
     /** Where one part of it ends and another begins. */
     private static final Pattern END = Pattern.compile("[,;:] | (?=and \\d+ more)");
+
     private static final Pattern PLACE = Pattern.compile("\\{(\\w+)}");
     private static final String WORDS = "(?:(?![,;:] ).)+";
-    private static final Map<String, String> VALUES = Map.of("n", "\\d[\\d./]*", "all", "\\d[\\d.]*", "name", "\\S+", "thing", "\\S+(?: \\S+)?");
+    private static final Map<String, String> VALUES =
+            Map.of("n", "\\d[\\d./]*", "all", "\\d[\\d.]*", "name", "\\S+", "thing", "\\S+(?: \\S+)?");
     /** The more of its words are given, the sooner a phrase is tried. */
     private static final List<Phrase> PHRASES = phrases();
 
@@ -41,15 +43,20 @@ public final class EvidenceText {
     }
 
     private static String part(String words, Texts texts) {
-        return PHRASES.stream().filter(phrase -> words.contains(phrase.mark()))
+        return PHRASES.stream()
+                .filter(phrase -> words.contains(phrase.mark()))
                 .flatMap(phrase -> phrase.pattern().matcher(words).results().map(found -> phrase.in(texts, found)))
-                .findFirst().orElse(words);
+                .findFirst()
+                .orElse(words);
     }
 
     private static List<Phrase> phrases() {
         ResourceBundle english = ResourceBundle.getBundle("dev.hearth.texts.evidence", Locale.ROOT);
-        return english.keySet().stream().map(key -> Phrase.of(key, english.getString(key)))
-                .sorted(Comparator.comparingInt((Phrase phrase) -> -phrase.given()).thenComparing(Phrase::key)).toList();
+        return english.keySet().stream()
+                .map(key -> Phrase.of(key, english.getString(key)))
+                .sorted(Comparator.comparingInt((Phrase phrase) -> -phrase.given())
+                        .thenComparing(Phrase::key))
+                .toList();
     }
 
     /**
@@ -58,15 +65,20 @@ public final class EvidenceText {
      */
     private record Phrase(String key, Pattern pattern, List<String> places, int given, String mark) {
         static Phrase of(String key, String words) {
-            List<String> places = PLACE.matcher(words).results().map(place -> place.group(1)).toList();
+            List<String> places =
+                    PLACE.matcher(words).results().map(place -> place.group(1)).toList();
             List<String> given = List.of(PLACE.split(words));
             StringBuilder pattern = new StringBuilder("^");
             for (int i = 0; i < given.size() || i < places.size(); i++) {
                 pattern.append(i < given.size() ? Pattern.quote(given.get(i)) : "");
                 pattern.append(i < places.size() ? "(" + VALUES.getOrDefault(places.get(i), WORDS) + ")" : "");
             }
-            return new Phrase(key, Pattern.compile(pattern + "$"), places, String.join("", given).length(), given.stream()
-                    .max(Comparator.comparingInt(String::length)).orElse(""));
+            return new Phrase(
+                    key,
+                    Pattern.compile(pattern + "$"),
+                    places,
+                    String.join("", given).length(),
+                    given.stream().max(Comparator.comparingInt(String::length)).orElse(""));
         }
 
         String in(Texts texts, MatchResult found) {

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
 /** Times in facts, as people read them: where they are, and no finer than anybody asks for. */
 final class Moments {
     private static final Pattern INSTANT = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?Z");
-    private static final DateTimeFormatter HERE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter HERE =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
     private Moments() {}
 
@@ -23,6 +24,8 @@ final class Moments {
 
     /** Seconds as {@link Span} has them; empty for what is no whole number. */
     static Optional<String> span(String seconds) {
-        return seconds.matches("\\d{1,12}") ? Optional.of(Span.of(Duration.ofSeconds(Long.parseLong(seconds)))) : Optional.empty();
+        return seconds.matches("\\d{1,12}")
+                ? Optional.of(Span.of(Duration.ofSeconds(Long.parseLong(seconds))))
+                : Optional.empty();
     }
 }

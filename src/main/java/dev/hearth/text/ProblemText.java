@@ -23,9 +23,10 @@ public record ProblemText(String title, String found, String required, String wh
     private static final List<String> SAID = List.of("answer", "found", "polled");
 
     /**
-     * A part may have a text of its own for an argument {@code code}: {@code problem.address-conflict.found.outside-subnet}. Where it has none for
-     * that, it may have one for how much the problem weighs: {@code problem.preflight-reboot.fix.info}.
-     * An argument {@code @key} or {@code @key:name} stands for that text: {@code @owner.node:node1} for "node node1".
+     * A part may have a text of its own for an argument {@code code}:
+     * {@code problem.address-conflict.found.outside-subnet}. Where it has none for that, it may have one for how much
+     * the problem weighs: {@code problem.preflight-reboot.fix.info}. An argument {@code @key} or {@code @key:name}
+     * stands for that text: {@code @owner.node:node1} for "node node1".
      */
     public static ProblemText of(Problem problem, Texts texts) {
         Map<String, String> values = new TreeMap<>(problem.args());
@@ -45,10 +46,17 @@ public record ProblemText(String title, String found, String required, String wh
 
     private static String part(String part, Problem problem, Map<String, String> values, Texts texts) {
         String key = "problem." + problem.code().id() + "." + part;
-        String own = Stream.of(problem.args().getOrDefault("code", ""), problem.severity().id()).map(each -> key + "." + each).filter(texts::has).findFirst().orElse(key);
+        String own = Stream.of(
+                        problem.args().getOrDefault("code", ""),
+                        problem.severity().id())
+                .map(each -> key + "." + each)
+                .filter(texts::has)
+                .findFirst()
+                .orElse(key);
         String sentence = texts.get(own, values);
         boolean beginsWithWord = problem.args().entrySet().stream()
-                .anyMatch(arg -> arg.getValue().startsWith("@") && texts.get(own).startsWith("{" + arg.getKey() + "}"));
+                .anyMatch(
+                        arg -> arg.getValue().startsWith("@") && texts.get(own).startsWith("{" + arg.getKey() + "}"));
         return beginsWithWord ? sentence.substring(0, 1).toUpperCase(Locale.ROOT) + sentence.substring(1) : sentence;
     }
 

@@ -9,10 +9,17 @@ public final class QuorumText {
     private QuorumText() {}
 
     public static String of(Quorum quorum, Texts texts) {
-        String key = quorum.highlyAvailable() ? quorum.servers() % 2 == 0 ? "review.quorum.even" : "review.quorum.good"
+        String key = quorum.highlyAvailable()
+                ? quorum.servers() % 2 == 0 ? "review.quorum.even" : "review.quorum.good"
                 : quorum.servers() == 1 ? "review.quorum.one" : "review.quorum.two";
-        return texts.get(key,
-                Map.of("servers", String.valueOf(quorum.servers()), "majority", String.valueOf(quorum.majority()), "tolerated",
-                String.valueOf(quorum.tolerated())));
+        return texts.get(
+                key,
+                Map.of(
+                        "servers",
+                        String.valueOf(quorum.servers()),
+                        "majority",
+                        String.valueOf(quorum.majority()),
+                        "tolerated",
+                        String.valueOf(quorum.tolerated())));
     }
 }

@@ -12,7 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Texts by key in one language. Places are named, as in {@code {node} does not answer}; a text is never taken apart or glued.
+ * Texts by key in one language. Places are named, as in {@code {node} does not answer}; a text is never taken apart or
+ * glued.
  */
 public final class Texts {
     private static final List<String> BUNDLES = List.of("ui", "steps", "problems", "evidence");
@@ -28,18 +29,26 @@ public final class Texts {
 
     /** In that language, or in English where there is no bundle for it. */
     public static Texts in(Locale locale) {
-        ResourceBundle.Control english = ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
-        return new Texts(BUNDLES.stream().map(name -> ResourceBundle.getBundle("dev.hearth.texts." + name, locale, english)).toList(), UnaryOperator.identity());
+        ResourceBundle.Control english =
+                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
+        return new Texts(
+                BUNDLES.stream()
+                        .map(name -> ResourceBundle.getBundle("dev.hearth.texts." + name, locale, english))
+                        .toList(),
+                UnaryOperator.identity());
     }
 
-    /** The same with each text changed, as a pseudo-language: what is not changed on the screen then is in no bundle. */
+    /**
+     * The same with each text changed, as a pseudo-language: what is not changed on the screen then is in no bundle.
+     */
     public Texts dressed(UnaryOperator<String> change) {
         return new Texts(bundles, change);
     }
 
     /** @throws MissingResourceException when no bundle has the key */
     public String get(String key) {
-        return find(key).orElseThrow(() -> new MissingResourceException("no text for " + key, Texts.class.getName(), key));
+        return find(key)
+                .orElseThrow(() -> new MissingResourceException("no text for " + key, Texts.class.getName(), key));
     }
 
     /** The text with its places filled; a place without a value stays as it is written, to be seen. */

@@ -28,9 +28,11 @@ public interface Operations {
      *
      * @param spec with the node, and a server beside it
      * @param concessions what is given up with it: refused is a removal that takes more
-     * @param planFile that the node is struck from at last, beside the plan that is kept here; empty when it is that alone
+     * @param planFile that the node is struck from at last, beside the plan that is kept here; empty when it is that
+     *     alone
      */
-    Workbench.Prepared remove(ClusterSpec spec, NodeSpec leaving, Concessions concessions, Optional<Path> planFile) throws ProblemException, InterruptedException;
+    Workbench.Prepared remove(ClusterSpec spec, NodeSpec leaving, Concessions concessions, Optional<Path> planFile)
+            throws ProblemException, InterruptedException;
 
     /** The volumes of the cluster that only this node has, and that are lost with it; looks and changes nothing. */
     List<LocalVolume> volumes(ClusterSpec spec, NodeSpec leaving) throws ProblemException, InterruptedException;
@@ -46,29 +48,34 @@ public interface Operations {
      *
      * @param passphrase opens it
      */
-    Workbench.Prepared checkKit(ClusterSpec spec, Path kit, SecretRef passphrase) throws ProblemException, InterruptedException;
+    Workbench.Prepared checkKit(ClusterSpec spec, Path kit, SecretRef passphrase)
+            throws ProblemException, InterruptedException;
 
-    /** The whole plan for a cluster that stands: what drifted is put right, what is missing is made; where none stands, nothing is changed. */
+    /**
+     * The whole plan for a cluster that stands: what drifted is put right, what is missing is made; where none stands,
+     * nothing is changed.
+     */
     Workbench.Prepared repair(ClusterSpec spec) throws ProblemException, InterruptedException;
 
     /** As {@link #repair}, and the cluster gets another sealing key, which the recovery kit is written with. */
     Workbench.Prepared newSealingKey(ClusterSpec spec) throws ProblemException, InterruptedException;
 
     /**
-     * The plan of a new cluster as a script for bash, which people read and run without Hearth. What upstream publishes is downloaded when it
-     * is not here yet, for it stands in the script; nothing is asked of machines.
+     * The plan of a new cluster as a script for bash, which people read and run without Hearth. What upstream publishes
+     * is downloaded when it is not here yet, for it stands in the script; nothing is asked of machines.
      *
      * @throws ProblemException EXPORT_ADOPTED, EXPORT_MENDS, and as {@link dev.hearth.port.Artifacts#fetch}
      */
     String script(ClusterSpec spec) throws ProblemException, InterruptedException;
 
     /**
-     * What a plan will bring from outside: lengths and checksums of its files, the images that nodes pull, and how fast all that may come.
-     * Changes nothing; what nobody tells is left out.
+     * What a plan will bring from outside: lengths and checksums of its files, the images that nodes pull, and how fast
+     * all that may come. Changes nothing; what nobody tells is left out.
      *
      * @param files that the plan needs, here or not
      */
-    Supplies supplies(ClusterSpec spec, Releases releases, List<Download> files) throws ProblemException, InterruptedException;
+    Supplies supplies(ClusterSpec spec, Releases releases, List<Download> files)
+            throws ProblemException, InterruptedException;
 
     /** The snapshots of etcd on all servers; looks and changes nothing. */
     Snapshots snapshots(ClusterSpec spec) throws ProblemException, InterruptedException;
@@ -97,15 +104,17 @@ public interface Operations {
     Adoption adopt(ClusterDraft start) throws ProblemException, InterruptedException;
 
     /**
-     * The servers of a cluster that somebody has a kubeconfig of, those that are ready first; looks and changes nothing.
+     * The servers of a cluster that somebody has a kubeconfig of, those that are ready first; looks and changes
+     * nothing.
      *
-     * @throws ProblemException ADOPT_KUBECONFIG, KUBECONFIG_UNREADABLE when there is no such file, and what keeps the API from answering
+     * @throws ProblemException ADOPT_KUBECONFIG, KUBECONFIG_UNREADABLE when there is no such file, and what keeps the
+     *     API from answering
      */
     List<ClusterDraft.Node> servers(Path kubeconfig) throws ProblemException, InterruptedException;
 
     /**
-     * Prepared commits for three copies of what the owner's files in the repository have two of, and Argo CD when the plan may ask for
-     * more of it, but not what the user declined; looks and changes nothing.
+     * Prepared commits for three copies of what the owner's files in the repository have two of, and Argo CD when the
+     * plan may ask for more of it, but not what the user declined; looks and changes nothing.
      */
     List<MoreCopies> copies(ClusterSpec spec) throws ProblemException, InterruptedException;
 
@@ -130,19 +139,23 @@ public interface Operations {
      */
     String authority(ClusterSpec spec) throws ProblemException, InterruptedException;
 
-    /** As {@link #health}, for whoever looks at nothing else: why a cluster that answers does not say how it is, is a problem. */
+    /**
+     * As {@link #health}, for whoever looks at nothing else: why a cluster that answers does not say how it is, is a
+     * problem.
+     */
     Health works(ClusterSpec spec) throws ProblemException, InterruptedException;
 
     /**
-     * Whether the cluster itself would take a new node, beside what preflight finds on the machine; looks and changes nothing.
+     * Whether the cluster itself would take a new node, beside what preflight finds on the machine; looks and changes
+     * nothing.
      *
      * @param grown the plan with that node in it
      */
     List<Preflight.Finding> newcomer(ClusterSpec grown, NodeSpec node) throws ProblemException, InterruptedException;
 
     /**
-     * The plan with a node more. The repository is asked once: where it is out of reach, a look finds at once which steps are held up by it, and
-     * the node need not wait for them.
+     * The plan with a node more. The repository is asked once: where it is out of reach, a look finds at once which
+     * steps are held up by it, and the node need not wait for them.
      */
     Workbench.Prepared grow(ClusterSpec grown) throws ProblemException, InterruptedException;
 }

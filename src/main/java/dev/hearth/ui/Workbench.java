@@ -42,8 +42,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * All that the window needs from behind it; there is a real one and one on the practice homelab, and the pages cannot tell
- * which. Everything that may take longer than a moment is called on a background thread.
+ * All that the window needs from behind it; there is a real one and one on the practice homelab, and the pages cannot
+ * tell which. Everything that may take longer than a moment is called on a background thread.
  */
 public interface Workbench extends AutoCloseable {
     boolean practice();
@@ -108,17 +108,19 @@ public interface Workbench extends AutoCloseable {
     GitRemotes git();
 
     /**
-     * As {@link #git()}, for a run: whether another computer has made the deploy key already is asked by that plan, not by the one that is kept here.
+     * As {@link #git()}, for a run: whether another computer has made the deploy key already is asked by that plan, not
+     * by the one that is kept here.
      */
     default GitRemotes git(ClusterSpec spec) {
         return git();
     }
 
     /**
-     * Follows the nodes of a cluster that was built, through its VIP, until it is closed; the listener is called on other threads.
+     * Follows the nodes of a cluster that was built, through its VIP, until it is closed; the listener is called on
+     * other threads.
      *
-     * @throws ProblemException KUBECONFIG_UNREADABLE when the cluster's own kubeconfig is not there and no server has one; what keeps Hearth from
-     *     asking them
+     * @throws ProblemException KUBECONFIG_UNREADABLE when the cluster's own kubeconfig is not there and no server has
+     *     one; what keeps Hearth from asking them
      */
     Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen) throws ProblemException, InterruptedException;
 
@@ -132,7 +134,10 @@ public interface Workbench extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The draft as a specification, or all that is wrong with it; a specification may come with problems that do not block. */
+    /**
+     * The draft as a specification, or all that is wrong with it; a specification may come with problems that do not
+     * block.
+     */
     Checked check(ClusterDraft draft);
 
     /** Loads the releases and makes the plan; changes nothing. */
@@ -157,7 +162,8 @@ public interface Workbench extends AutoCloseable {
      * @param listener hears every event in order, on one thread that is not the window's
      * @param log hears lines of output, already redacted
      */
-    Running start(Prepared prepared, Event.Mode mode, Consumer<Entry> listener, Consumer<LogLine> log) throws ProblemException;
+    Running start(Prepared prepared, Event.Mode mode, Consumer<Entry> listener, Consumer<LogLine> log)
+            throws ProblemException;
 
     /**
      * Frees a cluster from a run whose Hearth has not been heard of for a minute, so that another may change it.
@@ -241,8 +247,8 @@ public interface Workbench extends AutoCloseable {
         }
 
         /**
-         * The versions that are the cluster's once the run has ended ready. Where other hands set up nodes no upgrade leads on, so it stays with each
-         * Hearth's own.
+         * The versions that are the cluster's once the run has ended ready. Where other hands set up nodes no upgrade
+         * leads on, so it stays with each Hearth's own.
          */
         public Optional<Releases> settles() {
             if (errand == Errand.UPGRADE) {
@@ -259,7 +265,8 @@ public interface Workbench extends AutoCloseable {
         /** A step that has failed, as a diagnosis wants to know it. */
         public Diagnosis.Failure failure(int step, Problem problem) {
             StepInfo info = plan.info(step);
-            return new Diagnosis.Failure(problem, info.component(), Optional.ofNullable(info.node()).orElse(""));
+            return new Diagnosis.Failure(
+                    problem, info.component(), Optional.ofNullable(info.node()).orElse(""));
         }
     }
 
@@ -292,7 +299,12 @@ public interface Workbench extends AutoCloseable {
 
         /** A line on a step of a plan. */
         public static LogLine of(Instant at, StepId step, Level level, String text, Plan plan) {
-            return new LogLine(at, step.value(), plan.ordinal(step).map(plan::info).map(StepInfo::component).orElse(""), level, text);
+            return new LogLine(
+                    at,
+                    step.value(),
+                    plan.ordinal(step).map(plan::info).map(StepInfo::component).orElse(""),
+                    level,
+                    text);
         }
 
         /** The same line in other words. */

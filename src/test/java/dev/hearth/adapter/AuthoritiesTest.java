@@ -35,12 +35,17 @@ class AuthoritiesTest {
         try (InputStream in = AuthoritiesTest.class.getResourceAsStream("artifact/localhost.p12")) {
             keys.load(in, "changeit".toCharArray());
         }
-        X509Certificate own = (X509Certificate) keys.getCertificate(keys.aliases().nextElement());
-        Path bundle = Files.writeString(folder.resolve("bundle.crt"), pem(Base64.getMimeEncoder().encodeToString(own.getEncoded())));
-        Set<X509Certificate> trusted = Set.of(Authorities.keptAt(List.of("StoreOfAnotherSystem", folder.resolve("absent").toString(), bundle.toString())).getAcceptedIssuers());
+        X509Certificate own =
+                (X509Certificate) keys.getCertificate(keys.aliases().nextElement());
+        Path bundle = Files.writeString(
+                folder.resolve("bundle.crt"), pem(Base64.getMimeEncoder().encodeToString(own.getEncoded())));
+        Set<X509Certificate> trusted = Set.of(Authorities.keptAt(
+                        List.of("StoreOfAnotherSystem", folder.resolve("absent").toString(), bundle.toString()))
+                .getAcceptedIssuers());
         assertTrue(trusted.contains(own));
         assertTrue(trusted.containsAll(javas()));
-        assertTrue(Set.of(Authorities.ofThisComputer().getAcceptedIssuers()).containsAll(SystemCertificates.all(SystemCertificates.PLACES)));
+        assertTrue(Set.of(Authorities.ofThisComputer().getAcceptedIssuers())
+                .containsAll(SystemCertificates.all(SystemCertificates.PLACES)));
     }
 
     /** Argo CD has no others. */
@@ -53,7 +58,9 @@ class AuthoritiesTest {
     void aBundleIsReadPastWhatIsNoCertificate() throws Exception {
         X509Certificate one = Authorities.ofThePlan("").getAcceptedIssuers()[0];
         String whole = pem(Base64.getMimeEncoder().encodeToString(one.getEncoded()));
-        assertEquals(List.of(one, one), SystemCertificates.read("# Home - CA\n" + whole + pem("AAAA") + "\n# end of it\n" + whole + "\n"));
+        assertEquals(
+                List.of(one, one),
+                SystemCertificates.read("# Home - CA\n" + whole + pem("AAAA") + "\n# end of it\n" + whole + "\n"));
         assertEquals(List.of(), SystemCertificates.read("none"));
     }
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KnownHostsTest {
-    private static final PublicKey ONE = new PublicKey("ssh-ed25519", "AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA");
+    private static final PublicKey ONE =
+            new PublicKey("ssh-ed25519", "AAAAC3NzaC1lZDI1NTE5AAAAIAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA");
     private static final PublicKey TWO = new PublicKey("ssh-rsa", "AAAAB3NzaC1yc2EAAAADAQABAAAAAQA=");
 
     @TempDir
@@ -40,10 +41,20 @@ class KnownHostsTest {
     @Test
     void aNewPinReplacesTheOldOnesOfThatNameAloneAndKeepsTheRest() throws Exception {
         Path file = folder.resolve("known_hosts");
-        Files.writeString(file, "# mine\nnode1,node2 ssh-rsa " + TWO.base64() + " comment\n@revoked node1 ssh-rsa AAAA\nnode1 ssh-rsa X\n\nodd\n");
+        Files.writeString(
+                file,
+                "# mine\nnode1,node2 ssh-rsa " + TWO.base64()
+                        + " comment\n@revoked node1 ssh-rsa AAAA\nnode1 ssh-rsa X\n\nodd\n");
         KnownHosts known = new KnownHosts(file);
         known.pin("node1", ONE);
-        assertEquals(List.of("# mine", "node2 ssh-rsa " + TWO.base64(), "@revoked node1 ssh-rsa AAAA", "", "odd", "node1 ssh-ed25519 " + ONE.base64()),
+        assertEquals(
+                List.of(
+                        "# mine",
+                        "node2 ssh-rsa " + TWO.base64(),
+                        "@revoked node1 ssh-rsa AAAA",
+                        "",
+                        "odd",
+                        "node1 ssh-ed25519 " + ONE.base64()),
                 Files.readAllLines(file));
         assertEquals(List.of(ONE), known.pinned("node1"));
         assertEquals(List.of(TWO), known.pinned("node2"));
@@ -53,8 +64,16 @@ class KnownHostsTest {
     @Test
     void aFileThatCannotBeReadIsNotTakenForAnEmptyOne() throws Exception {
         Path file = Files.createDirectory(folder.resolve("known_hosts"));
-        assertEquals(ProblemCode.STORE_UNWRITABLE, assertThrows(ProblemException.class, () -> new KnownHosts(file).pinned("node1")).problem().code());
-        assertEquals(ProblemCode.STORE_UNWRITABLE, assertThrows(ProblemException.class, () -> new KnownHosts(file).pin("node1", ONE)).problem().code());
+        assertEquals(
+                ProblemCode.STORE_UNWRITABLE,
+                assertThrows(ProblemException.class, () -> new KnownHosts(file).pinned("node1"))
+                        .problem()
+                        .code());
+        assertEquals(
+                ProblemCode.STORE_UNWRITABLE,
+                assertThrows(ProblemException.class, () -> new KnownHosts(file).pin("node1", ONE))
+                        .problem()
+                        .code());
     }
 
     @Test

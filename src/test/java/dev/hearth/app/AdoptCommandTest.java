@@ -30,11 +30,18 @@ class AdoptCommandTest extends TypedCommands {
     void whatHearthBuiltIsItsOwnAgainUnderItsName() throws Exception {
         build(3, "platform");
         ClusterDraft built = bench.planFiles().read(Path.of(plan)).draft();
-        bench.planFiles().write(built.withAdvanced(built.advanced().withRegistries(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000"))))), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        built.withAdvanced(built.advanced()
+                                .withRegistries(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000"))))),
+                        Path.of(plan));
         assertEquals(ExitCodes.OK, run("apply", plan), this::all);
         bench.kubeconfigs().delete(bench.kubeconfig("practice"));
         Path again = folder.resolve("again.yaml");
-        assertEquals(ExitCodes.OK, run("adopt", again.toString(), "--name", "practice", "--host", "192.168.5.11", "--user", "homelab"), this::all);
+        assertEquals(
+                ExitCodes.OK,
+                run("adopt", again.toString(), "--name", "practice", "--host", "192.168.5.11", "--user", "homelab"),
+                this::all);
         assertTrue(out.toString().contains("Hearth built this cluster"), this::all);
         assertFalse(Files.readString(again).contains("adopted"), () -> read(again));
         assertTrue(Files.readString(again).contains("http://192.168.5.9:5000"), () -> read(again));
@@ -54,15 +61,31 @@ class AdoptCommandTest extends TypedCommands {
         build(2, "control-plane");
         api().objects().delete(new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds"));
         String mine = folder.resolve("mine.yaml").toString();
-        assertEquals(ExitCodes.OK, run("adopt", mine, "--name", "mine", "--host", "192.168.5.11", "--user", "homelab"), this::all);
+        assertEquals(
+                ExitCodes.OK,
+                run("adopt", mine, "--name", "mine", "--host", "192.168.5.11", "--user", "homelab"),
+                this::all);
         assertTrue(err.toString().contains("The API is at node1's own address"), this::all);
         assertTrue(Files.readString(Path.of(mine)).contains("vip: 192.168.5.11"), () -> read(Path.of(mine)));
-        String means = "The API answers at node1's own address, 192.168.5.11: while node1 is off, kubectl reaches nothing, and no node can join.";
+        String means =
+                "The API answers at node1's own address, 192.168.5.11: while node1 is off, kubectl reaches nothing, and no node can join.";
         assertEquals(ExitCodes.OK, run("status", mine), this::all);
         assertTrue(out.toString().contains(means) && out.toString().contains("Healthy"), this::all);
         assertEquals(ExitCodes.OK, run("status", mine, "--steps"), this::all);
 
-        assertEquals(ExitCodes.OK, run("add-node", mine, "--name", "node3", "--host", "192.168.5.13", "--role", "agent", "--accept-new-host-keys"), this::all);
+        assertEquals(
+                ExitCodes.OK,
+                run(
+                        "add-node",
+                        mine,
+                        "--name",
+                        "node3",
+                        "--host",
+                        "192.168.5.13",
+                        "--role",
+                        "agent",
+                        "--accept-new-host-keys"),
+                this::all);
         assertTrue(out.toString().contains("0 changes"), this::all);
         assertEquals(ExitCodes.OK, run("status", mine, "--steps"), this::all);
         assertEquals(ExitCodes.OK, run("plan", mine), this::all);
@@ -82,22 +105,37 @@ class AdoptCommandTest extends TypedCommands {
         assertTrue(out.toString().contains("The API does not answer at node1's own address, 192.168.5.11"), this::all);
     }
 
-    /** Servers that Hearth joined to a cluster of other hands run with its settings, also when they are the only ones left. */
+    /**
+     * Servers that Hearth joined to a cluster of other hands run with its settings, also when they are the only ones
+     * left.
+     */
     @Test
     void whatIsLeftOfAnAdoptedClusterIsNotSettledAnew() throws Exception {
         build(2, "control-plane");
         assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::all);
-        ClusterSpec spec = Objects.requireNonNull(bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
+        ClusterSpec spec = Objects.requireNonNull(
+                bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
         String snapshot = bench.operations().snapshots(spec).all().getFirst().name();
         String joined = "# hearth-cluster: practice\ncluster-cidr: \"10.9.0.0/16\"\ntls-san: [\"192.168.5.200\"]\n";
         for (NodeSpec node : spec.nodes()) {
-            bench.hosts().connect(node.access()).run(NodeCommands.writeFile(K3sPaths.CONFIG, "0600", Secret.of(joined)));
+            bench.hosts()
+                    .connect(node.access())
+                    .run(NodeCommands.writeFile(K3sPaths.CONFIG, "0600", Secret.of(joined)));
         }
-        for (String command : List.of("repair " + plan, "apply " + plan, "snapshot restore " + plan + " " + snapshot + " --confirm practice")) {
+        for (String command : List.of(
+                "repair " + plan,
+                "apply " + plan,
+                "snapshot restore " + plan + " " + snapshot + " --confirm practice")) {
             assertNotEquals(ExitCodes.OK, run(command.split(" ")), this::all);
             assertTrue(err.toString().contains("Other hands began this cluster"), this::all);
             for (NodeSpec node : spec.nodes()) {
-                assertEquals(joined, bench.hosts().connect(node.access()).run(NodeCommands.readFile(K3sPaths.CONFIG)).stdout(), command);
+                assertEquals(
+                        joined,
+                        bench.hosts()
+                                .connect(node.access())
+                                .run(NodeCommands.readFile(K3sPaths.CONFIG))
+                                .stdout(),
+                        command);
             }
         }
     }

@@ -22,10 +22,15 @@ class AuthorityLookTest extends TypedCommands {
     @Test
     void aClusterWithoutAnAuthorityHasNone() throws Exception {
         build(1, "control-plane");
-        assertEquals(ProblemCode.AUTHORITY_ABSENT, assertThrows(ProblemException.class, () -> bench.operations().authority(spec())).problem().code());
+        assertEquals(
+                ProblemCode.AUTHORITY_ABSENT,
+                assertThrows(ProblemException.class, () -> bench.operations().authority(spec()))
+                        .problem()
+                        .code());
     }
 
     private ClusterSpec spec() throws Exception {
-        return Objects.requireNonNull(bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
+        return Objects.requireNonNull(
+                bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
     }
 }

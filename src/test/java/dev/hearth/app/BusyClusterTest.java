@@ -23,10 +23,15 @@ class BusyClusterTest extends TypedCommands {
     void aRunThatMayNotBeginReplacesNoPlan() throws Exception {
         ClusterDraft building = bench.firstDraft();
         bench.clusters().save(building);
-        bench.planFiles().write(building.withNodes(building.nodes().subList(0, 1)).withPlatform(building.platform().withScope("control-plane")), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        building.withNodes(building.nodes().subList(0, 1))
+                                .withPlatform(building.platform().withScope("control-plane")),
+                        Path.of(plan));
         atStart = () -> {
             assertEquals(1, bench.clusters().load("practice").nodes().size());
-            throw Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", "journal.jsonl")).asException();
+            throw Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", "journal.jsonl"))
+                    .asException();
         };
         assertEquals(ExitCodes.FINDINGS, run("apply", plan, "--accept-new-host-keys"), this::all);
         assertEquals(building, bench.clusters().load("practice"));
@@ -41,9 +46,24 @@ class BusyClusterTest extends TypedCommands {
         List<String> planned = new ArrayList<>();
         baton = Optional.of(() -> {
             planned.add(bench.clusters().load("practice").nodes().getLast().name());
-            throw Problem.blocking(ProblemCode.CLUSTER_BUSY, Map.of("host", "node1", "owner", "ann@laptop", "since", "2026-11-22T11:20:00Z", "seconds", "5", "path", "/run/hearth")).asException();
+            throw Problem.blocking(
+                            ProblemCode.CLUSTER_BUSY,
+                            Map.of(
+                                    "host",
+                                    "node1",
+                                    "owner",
+                                    "ann@laptop",
+                                    "since",
+                                    "2026-11-22T11:20:00Z",
+                                    "seconds",
+                                    "5",
+                                    "path",
+                                    "/run/hearth"))
+                    .asException();
         });
-        String[] adding = {"add-node", plan, "--name", "node2", "--host", "192.168.5.12", "--accept-new-host-keys", "--no-diagnosis"};
+        String[] adding = {
+            "add-node", plan, "--name", "node2", "--host", "192.168.5.12", "--accept-new-host-keys", "--no-diagnosis"
+        };
         assertEquals(ExitCodes.FINDINGS, run(adding), this::all);
         assertEquals("node2", planned.getFirst(), "the recovery kit holds the plan with it");
         assertEquals(before, Files.readString(Path.of(plan)));

@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Timeout;
 class ClusterLockTest extends TwoHearths {
     @Test
     void ofTwoHearthsOneActsAndTheOtherIsToldWho() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             ann.hold();
             Problem busy = refused(bob);
@@ -46,7 +47,8 @@ class ClusterLockTest extends TwoHearths {
     @Test
     void whoIsRefusedLeavesNoLockBehind() throws Exception {
         hosts.off.add("node1");
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             hosts.off.clear();
             assertEquals(ProblemCode.CLUSTER_BUSY, refused(bob).code());
@@ -65,9 +67,15 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void oneThatWentSilentIsTakenOverOnlyWhenAsked() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob"); ClusterLock again = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob");
+                ClusterLock again = lock("bob")) {
             ann.hold();
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertThrows(ProblemException.class, bob::takeOver).problem().code());
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertThrows(ProblemException.class, bob::takeOver)
+                            .problem()
+                            .code());
             silentFor(61);
             Problem stale = refused(bob);
             assertEquals(ProblemCode.CLUSTER_LOCK_STALE, stale.code());
@@ -84,7 +92,8 @@ class ClusterLockTest extends TwoHearths {
     /** No thread of its own noticed anything: it slept, too. */
     @Test
     void whoSleptWhileAnotherTookOverChangesNothingAnyMore() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             silentFor(61);
             bob.takeOver();
@@ -97,7 +106,8 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void aSleepThatNobodyUsedEndsNothing() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             List<String> said = new CopyOnWriteArrayList<>();
             ann.hold();
             hosts.heard = command -> said.add(command.name());
@@ -142,11 +152,16 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void whoIsAliveOnOneServerKeepsItsLocksOnAll() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             silentFor(61);
             Files.setLastModifiedTime(hosts.lock("node3"), FileTime.from(Instant.now()));
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertThrows(ProblemException.class, bob::takeOver).problem().code());
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertThrows(ProblemException.class, bob::takeOver)
+                            .problem()
+                            .code());
             assertEquals(List.of(true, true, true), locked());
             ann.beat();
             ann.hold();
@@ -155,7 +170,8 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void aServerThatWasRestartedIsLockedAgain() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             hosts.restart("node2");
             ann.beat();
@@ -171,7 +187,8 @@ class ClusterLockTest extends TwoHearths {
     /** The other one has changed the cluster and is done: what this run knows of it is old. */
     @Test
     void aLockThatIsGoneWithoutARestartWasTakenOver() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             silentFor(61);
             bob.takeOver();
@@ -183,7 +200,8 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void aServerThatIsOffKeepsNobodyFromTakingOverTheOthers() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             silentFor(61);
             hosts.off.add("node2");
@@ -222,7 +240,8 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void whoTakesARestartedServersLockFirstHasIt() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             List.of("node1", "node2", "node3").forEach(hosts.off::add);
             hosts.off.remove("node2");
@@ -236,7 +255,8 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void aSignOfLifeKeepsALockFresh() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             silentFor(61);
             ann.beat();
@@ -247,7 +267,13 @@ class ClusterLockTest extends TwoHearths {
     @Test
     void whatAKilledRunOfThisComputerLeftGivesWayAtOnce() throws Exception {
         lock("killed").hold();
-        try (ClusterLock bob = new ClusterLock(servers(), hosts, RunLock.PATH, mine("bob"), other -> other.lock().id().equals("killed"), () -> now)) {
+        try (ClusterLock bob = new ClusterLock(
+                servers(),
+                hosts,
+                RunLock.PATH,
+                mine("bob"),
+                other -> other.lock().id().equals("killed"),
+                () -> now)) {
             bob.hold();
             assertTrue(Files.readString(hosts.lock("node3")).contains("id=bob\n"));
         }
@@ -256,7 +282,13 @@ class ClusterLockTest extends TwoHearths {
     @Test
     void whatAKilledRunOfThisComputerLeftNeedsNoWaitToBeTakenOver() throws Exception {
         lock("killed").hold();
-        try (ClusterLock bob = new ClusterLock(servers(), hosts, RunLock.PATH, mine("bob"), other -> other.lock().id().equals("killed"), () -> now)) {
+        try (ClusterLock bob = new ClusterLock(
+                servers(),
+                hosts,
+                RunLock.PATH,
+                mine("bob"),
+                other -> other.lock().id().equals("killed"),
+                () -> now)) {
             bob.takeOver();
         }
         assertEquals(List.of(false, false, false), locked());
@@ -264,7 +296,8 @@ class ClusterLockTest extends TwoHearths {
 
     @Test
     void aRunThatWasRefusedOnceActsNoMore() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             refused(bob);
             ann.close();
@@ -286,8 +319,11 @@ class ClusterLockTest extends TwoHearths {
     @Test
     void ofManyAtOnceExactlyOneHasIt() throws Exception {
         try (ExecutorService crowd = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<ClusterLock> locks = IntStream.range(0, 8).mapToObj(i -> lock("run" + i)).toList();
-            List<Future<Boolean>> holds = crowd.invokeAll(locks.stream().<Callable<Boolean>>map(lock -> () -> holds(lock)).toList());
+            List<ClusterLock> locks =
+                    IntStream.range(0, 8).mapToObj(i -> lock("run" + i)).toList();
+            List<Future<Boolean>> holds = crowd.invokeAll(locks.stream()
+                    .<Callable<Boolean>>map(lock -> () -> holds(lock))
+                    .toList());
             int winners = 0;
             for (Future<Boolean> hold : holds) {
                 winners += hold.get() ? 1 : 0;

@@ -18,11 +18,20 @@ class CommandFaultTest {
     @Test
     void peopleAreToldWhatHappenedAndNotWhere(@TempDir Path home) throws IOException, InterruptedException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        ProcessBuilder command = new ProcessBuilder(java.toString(), "-Djava.io.tmpdir=" + home.resolve("gone"), "-Duser.home=" + home, "-Duser.language=en",
-                "-cp", System.getProperty("java.class.path"), "dev.hearth.Launcher", "practice", "--headless");
+        ProcessBuilder command = new ProcessBuilder(
+                java.toString(),
+                "-Djava.io.tmpdir=" + home.resolve("gone"),
+                "-Duser.home=" + home,
+                "-Duser.language=en",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "dev.hearth.Launcher",
+                "practice",
+                "--headless");
         command.environment().keySet().removeIf(name -> name.startsWith("XDG_"));
         File said = home.resolve("said.txt").toFile();
-        int exit = command.redirectErrorStream(true).redirectOutput(said).start().waitFor();
+        int exit =
+                command.redirectErrorStream(true).redirectOutput(said).start().waitFor();
         String text = Files.readString(said.toPath());
         assertEquals(1, exit, text);
         assertTrue(text.contains("Something went wrong inside of Hearth"), text);

@@ -23,10 +23,12 @@ import picocli.CommandLine;
 
 /** Prepared commits for three copies, on a real repository that Git itself reads; no machine is asked. */
 class CopiesCommandTest {
-    private static final String DATABASE = "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: blog}\nspec:\n  instances: 2 # mine\n";
+    private static final String DATABASE =
+            "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: blog}\nspec:\n  instances: 2 # mine\n";
     private static final String VALUES = "longhorn:\n  persistence:\n    defaultClassReplicaCount: 2\n";
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final StringWriter out = new StringWriter();
 
@@ -46,10 +48,16 @@ class CopiesCommandTest {
         String plan = plan(3);
         String before = git("rev-parse", "main");
         assertEquals(ExitCodes.CHANGES, run("copies", plan));
-        assertTrue(out.toString().contains("apps/blog/db.yaml:5  instances: 2 # mine -> instances: 3 # mine"), out::toString);
+        assertTrue(
+                out.toString().contains("apps/blog/db.yaml:5  instances: 2 # mine -> instances: 3 # mine"),
+                out::toString);
         assertTrue(out.toString().contains("apps/values.yaml:3"), out::toString);
         assertEquals(ExitCodes.CHANGES, run("copies", plan, "--json"));
-        assertTrue(out.toString().contains("\"event\":\"copies\",\"what\":\"postgres\",\"lines\":[{\"path\":\"apps/blog/db.yaml\",\"line\":5,\"before\":\"instances: 2 # mine\""), out::toString);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "\"event\":\"copies\",\"what\":\"postgres\",\"lines\":[{\"path\":\"apps/blog/db.yaml\",\"line\":5,\"before\":\"instances: 2 # mine\""),
+                out::toString);
         assertEquals(before, git("rev-parse", "main"), "looking changes nothing");
 
         assertEquals(ExitCodes.OK, run("copies", plan, "--push", "postgres"));
@@ -101,16 +109,33 @@ class CopiesCommandTest {
 
     private int run(String... arguments) {
         out.getBuffer().setLength(0);
-        Folders folders = Folders.of("Linux", Map.of("XDG_DATA_HOME", folder.resolve("data").toString(), "XDG_CONFIG_HOME", folder.resolve("config").toString(),
-                "XDG_STATE_HOME", folder.resolve("state").toString(), "XDG_CACHE_HOME", folder.resolve("cache").toString()), folder);
-        HearthCommand command = new HearthCommand(() -> new HomeWorkbench(folders, Map.of(), folder), () -> {
-            throw new AssertionError("no practice");
-        }, opening -> ExitCodes.FAILED);
-        return new CommandLine(command).setOut(new PrintWriter(out)).setErr(new PrintWriter(out)).execute(arguments);
+        Folders folders = Folders.of(
+                "Linux",
+                Map.of(
+                        "XDG_DATA_HOME",
+                        folder.resolve("data").toString(),
+                        "XDG_CONFIG_HOME",
+                        folder.resolve("config").toString(),
+                        "XDG_STATE_HOME",
+                        folder.resolve("state").toString(),
+                        "XDG_CACHE_HOME",
+                        folder.resolve("cache").toString()),
+                folder);
+        HearthCommand command = new HearthCommand(
+                () -> new HomeWorkbench(folders, Map.of(), folder),
+                () -> {
+                    throw new AssertionError("no practice");
+                },
+                opening -> ExitCodes.FAILED);
+        return new CommandLine(command)
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(out))
+                .execute(arguments);
     }
 
     private String git(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of("git", "-C", folder.resolve("repository").toString()));
+        List<String> command = new ArrayList<>(
+                List.of("git", "-C", folder.resolve("repository").toString()));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -37,13 +37,15 @@ record CutHosts(RemoteHosts hosts, String command, AtomicInteger runs) implement
             @Override
             public CommandResult run(RemoteCommand asked) throws ProblemException, InterruptedException {
                 if (asked.name().equals(command) && runs.getAndIncrement() > 0) {
-                    throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host())).asException();
+                    throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
+                            .asException();
                 }
                 return host.run(asked);
             }
 
             @Override
-            public void upload(Path source, String target, String mode, String sha256, Transfer transfer) throws ProblemException, InterruptedException {
+            public void upload(Path source, String target, String mode, String sha256, Transfer transfer)
+                    throws ProblemException, InterruptedException {
                 host.upload(source, target, mode, sha256, transfer);
             }
         };

@@ -19,7 +19,11 @@ class DrillCommandTest extends TypedCommands {
     @Test
     void aPatientLeaseIsGivenTheTimeToRunOut() throws Exception {
         ClusterDraft draft = bench.firstDraft();
-        bench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 3)).withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        draft.withNodes(draft.nodes().subList(0, 3))
+                                .withPlatform(draft.platform().withScope("control-plane")),
+                        Path.of(plan));
         Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node1/res.media]\n");
         assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::all);
         assertEquals(ExitCodes.OK, run("drill", plan), this::all);

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 class ExportCommandTest extends TypedCommands {
     /** Enter for the other machines: as before. */
     private static final String TYPED = "practice of node\n\n\n\n";
+
     private static final List<String> SECRETS = List.of("token", "agent-token");
 
     private Path script = Path.of("");
@@ -51,8 +52,13 @@ class ExportCommandTest extends TypedCommands {
             NodeShell shell = new NodeShell(node.name(), bench.hosts().connect(node.access()));
             String theirs = Files.readString(machines.file(node.name(), "/etc/rancher/k3s/config.yaml"));
             assertEquals(open(shell.read("/etc/rancher/k3s/config.yaml").orElseThrow()), open(theirs), node.name());
-            assertEquals("rw-------", java.nio.file.attribute.PosixFilePermissions.toString(Files.getPosixFilePermissions(machines.file(node.name(), "/etc/rancher/k3s/config.yaml"))));
-            assertEquals(shell.read("/etc/sysctl.d/90-hearth.conf").orElseThrow(), Files.readString(machines.file(node.name(), "/etc/sysctl.d/90-hearth.conf")));
+            assertEquals(
+                    "rw-------",
+                    java.nio.file.attribute.PosixFilePermissions.toString(
+                            Files.getPosixFilePermissions(machines.file(node.name(), "/etc/rancher/k3s/config.yaml"))));
+            assertEquals(
+                    shell.read("/etc/sysctl.d/90-hearth.conf").orElseThrow(),
+                    Files.readString(machines.file(node.name(), "/etc/sysctl.d/90-hearth.conf")));
             assertTrue(Files.isExecutable(machines.file(node.name(), "/usr/local/bin/k3s")));
         }
         try (ClusterApi api = api()) {
@@ -62,9 +68,18 @@ class ExportCommandTest extends TypedCommands {
                 assertEquals(ClusterApi.Applied.SAME, api.compare(manifest), manifest.ref()::toString);
             }
         }
-        Map<String, String> first = K3sConfig.parse(Files.readString(machines.file("node1", "/etc/rancher/k3s/config.yaml"))).orElseThrow().values();
-        Map<String, String> second = K3sConfig.parse(Files.readString(machines.file("node2", "/etc/rancher/k3s/config.yaml"))).orElseThrow().values();
-        Map<String, String> agent = K3sConfig.parse(Files.readString(machines.file("node4", "/etc/rancher/k3s/config.yaml"))).orElseThrow().values();
+        Map<String, String> first = K3sConfig.parse(
+                        Files.readString(machines.file("node1", "/etc/rancher/k3s/config.yaml")))
+                .orElseThrow()
+                .values();
+        Map<String, String> second = K3sConfig.parse(
+                        Files.readString(machines.file("node2", "/etc/rancher/k3s/config.yaml")))
+                .orElseThrow()
+                .values();
+        Map<String, String> agent = K3sConfig.parse(
+                        Files.readString(machines.file("node4", "/etc/rancher/k3s/config.yaml")))
+                .orElseThrow()
+                .values();
         String password = Objects.requireNonNull(first.get("agent-token"));
         assertTrue(password.matches("[0-9a-f]{32}"), "a new one");
         assertEquals(password, second.get("agent-token"));
@@ -75,7 +90,8 @@ class ExportCommandTest extends TypedCommands {
             assertFalse(machines.log().contains(secret), "secrets are no arguments of ssh: " + secret);
             assertFalse(ended.out().contains(secret), "and nothing that is shown: " + secret);
         }
-        assertEquals("""
+        assertEquals(
+                """
                 apiVersion: v1
                 clusters:
                 - cluster:
@@ -95,7 +111,9 @@ class ExportCommandTest extends TypedCommands {
                   user:
                     client-certificate-data: Y2VydA==
                     client-key-data: a2V5
-                """, Files.readString(folder.resolve("kubeconfig.yaml")), "kubectl would run what a server's own names");
+                """,
+                Files.readString(folder.resolve("kubeconfig.yaml")),
+                "kubectl would run what a server's own names");
 
         Map<String, String> before = state(machines);
         assertEquals(0, machines.run(script, TYPED).code());
@@ -104,24 +122,40 @@ class ExportCommandTest extends TypedCommands {
 
     @Test
     void theScriptAppliesWhatTheStepsApplyButWhatIsSealed() throws Exception {
-        assertEquals(List.of("SealedSecret kube-system/hearth-unseal-proof", "Secret kube-system/sealed-secrets-key-*"),
+        assertEquals(
+                List.of("SealedSecret kube-system/hearth-unseal-proof", "Secret kube-system/sealed-secrets-key-*"),
                 objectsOfTheStepsAlone(ClusterDraft.Certificates.empty(), "practice of node\n"));
     }
 
     @Test
     void theDnsCredentialIsAskedForAndGoesByStandardInput() throws Exception {
         bench.secrets().put(SecretRef.dnsCredential(), Secret.of("canary-of-dns"));
-        ClusterDraft.Certificates acme = new ClusterDraft.Certificates("home.example.com", "me@example.com", "cloudflare", ClusterDraft.Route53.empty(), ClusterDraft.Rfc2136.empty());
-        assertEquals(List.of("SealedSecret cert-manager/dns-credential", "SealedSecret kube-system/hearth-unseal-proof", "Secret kube-system/sealed-secrets-key-*"),
+        ClusterDraft.Certificates acme = new ClusterDraft.Certificates(
+                "home.example.com",
+                "me@example.com",
+                "cloudflare",
+                ClusterDraft.Route53.empty(),
+                ClusterDraft.Rfc2136.empty());
+        assertEquals(
+                List.of(
+                        "SealedSecret cert-manager/dns-credential",
+                        "SealedSecret kube-system/hearth-unseal-proof",
+                        "Secret kube-system/sealed-secrets-key-*"),
                 objectsOfTheStepsAlone(acme, "practice of node\ncanary-of-dns\n"));
         String given = Files.readString(folder.resolve("homelab/applied-by-other"));
-        assertTrue(given.contains("\"name\": \"dns-credential\"") && given.contains(Base64.getEncoder().encodeToString("canary-of-dns".getBytes(StandardCharsets.UTF_8))), given);
+        assertTrue(
+                given.contains("\"name\": \"dns-credential\"")
+                        && given.contains(
+                                Base64.getEncoder().encodeToString("canary-of-dns".getBytes(StandardCharsets.UTF_8))),
+                given);
     }
 
     /** Runs script and steps beside each other: every object of the script is as the steps apply it. */
     private List<String> objectsOfTheStepsAlone(ClusterDraft.Certificates certificates, String typed) throws Exception {
-        ClusterDraft draft = bench.firstDraft().withNodes(bench.firstDraft().nodes().subList(0, 1));
-        spec = export(draft.withPlatform(draft.platform().withCertificates(certificates).withScope("platform")));
+        ClusterDraft draft =
+                bench.firstDraft().withNodes(bench.firstDraft().nodes().subList(0, 1));
+        spec = export(draft.withPlatform(
+                draft.platform().withCertificates(certificates).withScope("platform")));
         PlayedMachines machines = new PlayedMachines(folder.resolve("homelab"), spec);
         PlayedMachines.Ended ended = machines.run(script, typed);
         assertEquals(0, ended.code(), ended::out);
@@ -136,8 +170,14 @@ class ExportCommandTest extends TypedCommands {
             }
         }
         assertTrue(names.size() > 20, names::toString);
-        return Pattern.compile("Create ([A-Z][A-Za-z]+ [^ ]+) \\(cluster\\)").matcher(out.toString()).results().map(made -> made.group(1))
-                .filter(made -> !names.contains(made)).distinct().sorted().toList();
+        return Pattern.compile("Create ([A-Z][A-Za-z]+ [^ ]+) \\(cluster\\)")
+                .matcher(out.toString())
+                .results()
+                .map(made -> made.group(1))
+                .filter(made -> !names.contains(made))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     @Test
@@ -146,7 +186,11 @@ class ExportCommandTest extends TypedCommands {
         PlayedMachines machines = new PlayedMachines(folder.resolve("homelab"), spec);
         assertNotEquals(0, machines.run(script, "wrong\nwrong\nwrong\n").code());
         assertNotEquals(0, machines.run(script, "").code());
-        assertTrue(machines.run(script, "practice of node\n").out().contains("sudo's password on node2 (Enter: as before): \nnobody is there to answer"), "no machine is sent another's password unasked");
+        assertTrue(
+                machines.run(script, "practice of node\n")
+                        .out()
+                        .contains("sudo's password on node2 (Enter: as before): \nnobody is there to answer"),
+                "no machine is sent another's password unasked");
         machines.takeTheAddress();
         PlayedMachines.Ended ended = machines.run(script, TYPED);
         assertNotEquals(0, ended.code());
@@ -178,7 +222,9 @@ class ExportCommandTest extends TypedCommands {
         for (String scope : List.of("control-plane", "platform")) {
             spec = export(scope, withAgent());
             String text = Files.readString(script);
-            assertEquals(0, new ProcessBuilder("bash", "-n", script.toString()).start().waitFor());
+            assertEquals(
+                    0,
+                    new ProcessBuilder("bash", "-n", script.toString()).start().waitFor());
             for (Step step : bench.prepare(spec).plan().steps()) {
                 assertTrue(text.contains(step.info().id().value()), step.info().id()::value);
             }
@@ -189,20 +235,29 @@ class ExportCommandTest extends TypedCommands {
     /** k3s would not start without it, and the script would wait in vain. */
     @Test
     void thereIsNoScriptWhileHearthIsToMendSomethingFirst() throws Exception {
-        bench.planFiles().write(bench.firstDraft().withDecisions(Decisions.NONE.mend(List.of("node1/net.fw"), true)), Path.of(plan));
-        assertEquals(ExitCodes.FAILED, runWithoutSecrets("export", plan, "--to", folder.resolve("build.sh").toString()), this::all);
+        bench.planFiles()
+                .write(
+                        bench.firstDraft().withDecisions(Decisions.NONE.mend(List.of("node1/net.fw"), true)),
+                        Path.of(plan));
+        assertEquals(
+                ExitCodes.FAILED,
+                runWithoutSecrets(
+                        "export", plan, "--to", folder.resolve("build.sh").toString()),
+                this::all);
         assertTrue(all().contains("node1: the plan leaves it to Hearth"), this::all);
     }
 
     private List<ClusterDraft.Node> withAgent() {
-        List<ClusterDraft.Node> nodes = new ArrayList<>(bench.firstDraft().nodes().subList(0, 2));
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(bench.firstDraft().nodes().subList(0, 2));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         return nodes;
     }
 
     private ClusterSpec practice(List<ClusterDraft.Node> nodes) {
         ClusterDraft draft = bench.firstDraft();
-        return Objects.requireNonNull(bench.check(nodes.isEmpty() ? draft : draft.withNodes(nodes)).spec());
+        return Objects.requireNonNull(
+                bench.check(nodes.isEmpty() ? draft : draft.withNodes(nodes)).spec());
     }
 
     private ClusterSpec export(String scope, List<ClusterDraft.Node> nodes) throws Exception {
@@ -214,9 +269,13 @@ class ExportCommandTest extends TypedCommands {
         bench.planFiles().write(draft, Path.of(plan));
         script = folder.resolve("build.sh");
         assertEquals(ExitCodes.OK, runWithoutSecrets("export", plan, "--to", script.toString()), this::all);
-        assertEquals(ExitCodes.FAILED, runWithoutSecrets("export", plan, "--to", script.toString()), "it may be somebody's");
+        assertEquals(
+                ExitCodes.FAILED, runWithoutSecrets("export", plan, "--to", script.toString()), "it may be somebody's");
         String text = Files.readString(script);
-        Files.writeString(script, text.replaceFirst("(?m)^keep_kubeconfig \\S+ ", "keep_kubeconfig " + folder.resolve("kubeconfig.yaml") + " "));
+        Files.writeString(
+                script,
+                text.replaceFirst(
+                        "(?m)^keep_kubeconfig \\S+ ", "keep_kubeconfig " + folder.resolve("kubeconfig.yaml") + " "));
         return Objects.requireNonNull(bench.check(draft).spec());
     }
 
@@ -233,7 +292,8 @@ class ExportCommandTest extends TypedCommands {
     private Map<String, String> state(PlayedMachines machines) throws Exception {
         Map<String, String> state = new HashMap<>();
         for (var node : spec.nodes()) {
-            for (String path : List.of("/etc/rancher/k3s/config.yaml", "/etc/sysctl.d/90-hearth.conf", "/usr/local/bin/k3s")) {
+            for (String path :
+                    List.of("/etc/rancher/k3s/config.yaml", "/etc/sysctl.d/90-hearth.conf", "/usr/local/bin/k3s")) {
                 Path file = machines.file(node.name(), path);
                 state.put(node.name() + path, Files.getAttribute(file, "unix:ino") + " " + Files.readString(file));
             }

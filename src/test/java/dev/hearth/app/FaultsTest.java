@@ -23,7 +23,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FaultsTest {
     private final List<Problem> told = new CopyOnWriteArrayList<>();
-    @TempDir Path home;
+
+    @TempDir
+    Path home;
+
     private Faults faults;
 
     @BeforeEach
@@ -36,10 +39,15 @@ class FaultsTest {
 
     @Test
     void aFaultIsWrittenDownWithoutSecretsAndWithoutTheUsersName() throws IOException {
-        faults.uncaughtException(Thread.currentThread(), new IllegalStateException("sudo said canary-sudo in " + home.resolve("plan.yaml"), new IOException("canary-sudo")));
+        faults.uncaughtException(
+                Thread.currentThread(),
+                new IllegalStateException(
+                        "sudo said canary-sudo in " + home.resolve("plan.yaml"), new IOException("canary-sudo")));
         Problem problem = told.getFirst();
         assertEquals(ProblemCode.HEARTH_FAULT, problem.code());
-        assertEquals("IllegalStateException: sudo said *** in ~/plan.yaml", problem.args().get("found"));
+        assertEquals(
+                "IllegalStateException: sudo said *** in ~/plan.yaml",
+                problem.args().get("found"));
         String report = Files.readString(Path.of(problem.args().get("path")));
         assertTrue(report.contains("Caused by: java.io.IOException: ***"), report);
         assertTrue(report.contains("FaultsTest"), report);
@@ -78,9 +86,12 @@ class FaultsTest {
 
     @Test
     void itIsHeardFromVirtualThreadsToo() throws InterruptedException {
-        Thread.ofVirtual().uncaughtExceptionHandler(faults).start(() -> {
-            throw new IllegalStateException("elsewhere");
-        }).join();
+        Thread.ofVirtual()
+                .uncaughtExceptionHandler(faults)
+                .start(() -> {
+                    throw new IllegalStateException("elsewhere");
+                })
+                .join();
         assertEquals(1, told.size());
     }
 

@@ -52,17 +52,34 @@ class HealthLookTest extends TypedCommands {
         build(3, "platform");
         ClusterDraft built = bench.planFiles().read(Path.of(plan)).draft();
         ClusterDraft.Network lan = built.network();
-        bench.planFiles().write(built.withPlatform(built.platform().withScope("control-plane")).withNetwork(new ClusterDraft.Network(
-                lan.subnet(), lan.gateway(), lan.dns(), lan.dhcp(), lan.vip(), lan.pool(), "192.168.5.219", lan.apiName())), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        built.withPlatform(built.platform().withScope("control-plane"))
+                                .withNetwork(new ClusterDraft.Network(
+                                        lan.subnet(),
+                                        lan.gateway(),
+                                        lan.dns(),
+                                        lan.dhcp(),
+                                        lan.vip(),
+                                        lan.pool(),
+                                        "192.168.5.219",
+                                        lan.apiName())),
+                        Path.of(plan));
         assertTrue(look(0, ProblemCode.API_UNREACHABLE).served());
     }
 
     /** @param times how often the API at the shared address answers with this problem */
     private Health look(int times, ProblemCode problem) throws Exception {
-        ClusterSpec spec = Objects.requireNonNull(bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
+        ClusterSpec spec = Objects.requireNonNull(
+                bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
         late = times;
-        Network network = over(Network.class, bench.network(), (method, first) ->
-                method.equals("api") && spec.addresses().vip().equals(first) && latePongs-- > 0 ? Optional.of(Optional.empty()) : Optional.empty());
+        Network network = over(
+                Network.class,
+                bench.network(),
+                (method, first) ->
+                        method.equals("api") && spec.addresses().vip().equals(first) && latePongs-- > 0
+                                ? Optional.of(Optional.empty())
+                                : Optional.empty());
         ClusterApis apis = over(ClusterApis.class, bench.homelab().apis(), (method, first) -> {
             if (!method.equals("open")) {
                 return Optional.empty();
@@ -74,7 +91,16 @@ class HealthLookTest extends TypedCommands {
                 return Optional.empty();
             }));
         });
-        return HealthLook.of(spec, new Ports(bench.hosts(), apis, bench.homelab().artifacts(), network, bench.kubeconfigs(), bench.kubeconfig("practice")), bench.clock().instant());
+        return HealthLook.of(
+                spec,
+                new Ports(
+                        bench.hosts(),
+                        apis,
+                        bench.homelab().artifacts(),
+                        network,
+                        bench.kubeconfigs(),
+                        bench.kubeconfig("practice")),
+                bench.clock().instant());
     }
 
     private interface Instead {
@@ -83,13 +109,14 @@ class HealthLookTest extends TypedCommands {
     }
 
     private static <T> T over(Class<T> port, T real, Instead instead) {
-        return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> {
-            Optional<Object> other = instead.of(method.getName(), arguments == null ? "" : arguments[0]);
-            try {
-                return other.isPresent() ? other.get() : method.invoke(real, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        }));
+        return port.cast(Proxy.newProxyInstance(
+                port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> {
+                    Optional<Object> other = instead.of(method.getName(), arguments == null ? "" : arguments[0]);
+                    try {
+                        return other.isPresent() ? other.get() : method.invoke(real, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
     }
 }

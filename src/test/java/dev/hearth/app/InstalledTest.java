@@ -21,19 +21,41 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program as a process of its own, as a package starts it. Its self-check is run from the packages, by installers/prove. */
+/**
+ * The program as a process of its own, as a package starts it. Its self-check is run from the packages, by
+ * installers/prove.
+ */
 class InstalledTest {
     /** What speaks to machines, clusters, name servers and repositories, and what only commands need. */
-    private static final List<String> LATER = List.of("com.jcraft.", "io.fabric8.", "com.fasterxml.", "software.amazon.", "org.xbill.", "org.eclipse.jgit.",
-            "com.exceptionfactory.", "com.password4j.", "com.nulabinc.", "com.github.javakeyring.", "org.freedesktop.", "com.sun.jna.", "picocli.", "ch.qos.logback.core.joran.event.");
+    private static final List<String> LATER = List.of(
+            "com.jcraft.",
+            "io.fabric8.",
+            "com.fasterxml.",
+            "software.amazon.",
+            "org.xbill.",
+            "org.eclipse.jgit.",
+            "com.exceptionfactory.",
+            "com.password4j.",
+            "com.nulabinc.",
+            "com.github.javakeyring.",
+            "org.freedesktop.",
+            "com.sun.jna.",
+            "picocli.",
+            "ch.qos.logback.core.joran.event.");
+
     private static final Pattern LOADED = Pattern.compile("\\] ([\\w$.]+) source:");
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     @Test
     void theWelcomePageIsThereBeforeAnyLibraryOfAnAdapterIsLoaded() throws Exception {
         Path log = home.resolve("loaded");
-        Process hearth = start(List.of("-Xlog:class+load:file=" + log, "-Dglass.platform=Headless", "-Dprism.order=sw", "-Dhearth.measure=#recent"));
+        Process hearth = start(List.of(
+                "-Xlog:class+load:file=" + log,
+                "-Dglass.platform=Headless",
+                "-Dprism.order=sw",
+                "-Dhearth.measure=#recent"));
         try (BufferedReader out = hearth.inputReader(StandardCharsets.UTF_8)) {
             assertTrue(String.valueOf(out.readLine()).startsWith("second-frame "), "the window was drawn");
         } finally {
@@ -42,14 +64,25 @@ class InstalledTest {
         }
         List<String> loaded = loaded(log);
         assertTrue(loaded.contains("dev.hearth.ui.page.welcome.WelcomePage"), "the log names what is loaded");
-        assertEquals(List.of(), loaded.stream().filter(name -> LATER.stream().anyMatch(name::startsWith)).toList());
-        assertEquals(List.of(), loaded.stream().filter(name -> name.matches("dev\\.hearth\\.ui\\.page\\.(?!welcome)\\w+\\.\\w+Page")).toList(), "pages are drawn when they are shown");
+        assertEquals(
+                List.of(),
+                loaded.stream()
+                        .filter(name -> LATER.stream().anyMatch(name::startsWith))
+                        .toList());
+        assertEquals(
+                List.of(),
+                loaded.stream()
+                        .filter(name -> name.matches("dev\\.hearth\\.ui\\.page\\.(?!welcome)\\w+\\.\\w+Page"))
+                        .toList(),
+                "pages are drawn when they are shown");
     }
 
     @Test
     void aPlanFileIsOpenedAndALaterStartShowsTheWindowThatIsThere() throws Exception {
-        Path plan = Files.writeString(home.resolve("home.hearth.yaml"), "schema: 1\nname: home\nnetwork: {subnet: 192.168.5.0/24}\n");
-        List<String> headless = List.of("-Dglass.platform=Headless", "-Dprism.order=sw", "-Dhearth.measure=#network-subnet");
+        Path plan = Files.writeString(
+                home.resolve("home.hearth.yaml"), "schema: 1\nname: home\nnetwork: {subnet: 192.168.5.0/24}\n");
+        List<String> headless =
+                List.of("-Dglass.platform=Headless", "-Dprism.order=sw", "-Dhearth.measure=#network-subnet");
         Process hearth = start(headless, plan.toString());
         try (BufferedReader out = hearth.inputReader(StandardCharsets.UTF_8)) {
             assertTrue(String.valueOf(out.readLine()).startsWith("second-frame "), "the plan's first page was drawn");
@@ -64,14 +97,22 @@ class InstalledTest {
     }
 
     private Process start(List<String> options, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
-                "-Duser.home=" + home, "-Djava.io.tmpdir=" + home, "-Djavafx.cachedir=" + System.getProperty("user.home") + "/.openjfx/cache/26"));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Duser.home=" + home,
+                "-Djava.io.tmpdir=" + home,
+                "-Djavafx.cachedir=" + System.getProperty("user.home") + "/.openjfx/cache/26"));
         command.addAll(options);
         // the tests' own settings of the log are not installed
-        String path = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator)).filter(part -> !part.endsWith("test-classes")).collect(Collectors.joining(File.pathSeparator));
+        String path = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(part -> !part.endsWith("test-classes"))
+                .collect(Collectors.joining(File.pathSeparator));
         command.addAll(List.of("-cp", path, "dev.hearth.Launcher"));
         command.addAll(List.of(arguments));
-        ProcessBuilder process = new ProcessBuilder(command).redirectError(home.resolve("errors").toFile());
+        ProcessBuilder process =
+                new ProcessBuilder(command).redirectError(home.resolve("errors").toFile());
         for (String folder : List.of("XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_STATE_HOME")) {
             process.environment().put(folder, home.resolve(folder).toString());
         }
@@ -80,7 +121,10 @@ class InstalledTest {
 
     private static List<String> loaded(Path log) throws IOException {
         try (Stream<String> lines = Files.lines(log)) {
-            return lines.map(LOADED::matcher).filter(Matcher::find).map(match -> match.group(1)).toList();
+            return lines.map(LOADED::matcher)
+                    .filter(Matcher::find)
+                    .map(match -> match.group(1))
+                    .toList();
         }
     }
 }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class JournaledRunTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void anotherRunMayBeginWhileServersAreStillBeingFreed() throws Exception {
@@ -35,8 +36,19 @@ class JournaledRunTest {
                 await(answers);
             }
         };
-        NodeSpec server = new NodeSpec("node1", Role.SERVER, new SshAccess("node1", 22, "homelab", new SshAccess.Login.Agent(), null, null), Ipv4.of("192.168.5.11"), null);
-        ClusterLock lock = new ClusterLock(List.of(server), hosts, RunLock.PATH, () -> new RunLock("ann", "ann@home", "desk", 1, Instant.EPOCH), other -> false, () -> Instant.EPOCH);
+        NodeSpec server = new NodeSpec(
+                "node1",
+                Role.SERVER,
+                new SshAccess("node1", 22, "homelab", new SshAccess.Login.Agent(), null, null),
+                Ipv4.of("192.168.5.11"),
+                null);
+        ClusterLock lock = new ClusterLock(
+                List.of(server),
+                hosts,
+                RunLock.PATH,
+                () -> new RunLock("ann", "ann@home", "desk", 1, Instant.EPOCH),
+                other -> false,
+                () -> Instant.EPOCH);
         lock.hold();
         Path journal = folder.resolve("journal.jsonl");
         JournaledRun run = new JournaledRun(new Failed(), FileJournal.open(journal), lock, end -> {});

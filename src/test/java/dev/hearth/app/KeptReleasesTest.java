@@ -29,8 +29,13 @@ class KeptReleasesTest {
 
     @Test
     void aClusterHasTheVersionsOfItsLastGoodRunUntilItIsUpgraded() throws Exception {
-        try (HomeWorkbench bench = new HomeWorkbench(new Folders(home.resolve("config"), home.resolve("data"), home.resolve("cache"), home.resolve("state")), Map.of(), home)) {
-            ClusterDraft draft = Samples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")).withName("home");
+        try (HomeWorkbench bench = new HomeWorkbench(
+                new Folders(home.resolve("config"), home.resolve("data"), home.resolve("cache"), home.resolve("state")),
+                Map.of(),
+                home)) {
+            ClusterDraft draft = Samples.draft()
+                    .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"))
+                    .withName("home");
             bench.clusters().create(draft);
             ClusterSpec spec = Objects.requireNonNull(bench.check(draft).spec());
             Path kept = bench.clusters().folder("home").resolve("releases.yaml");
@@ -41,7 +46,9 @@ class KeptReleasesTest {
 
             String vip = prepared(bench, spec).releases().kubeVip().version();
             Files.writeString(kept, program.replace(vip, "v0.9.9"));
-            assertEquals(Map.of("kube-vip", vip), prepared(bench, spec).releases().newer(prepared(bench, spec).newest()));
+            assertEquals(
+                    Map.of("kube-vip", vip),
+                    prepared(bench, spec).releases().newer(prepared(bench, spec).newest()));
             run(bench, spec, Errand.REPAIR);
             assertEquals("v0.9.9", prepared(bench, spec).releases().kubeVip().version());
             run(bench, spec, Errand.UPGRADE);
@@ -55,11 +62,17 @@ class KeptReleasesTest {
     /** Not by the bench, which would knock at the plan's addresses: those may be somebody's machines. */
     private static Prepared prepared(HomeWorkbench bench, ClusterSpec spec) throws Exception {
         Releases releases = bench.artifacts("home").releases(spec.sources());
-        return new Prepared(spec, releases, bench.artifacts("home").newest(spec.sources(), releases), Plan.of(List.of(), true), Errand.BUILD);
+        return new Prepared(
+                spec,
+                releases,
+                bench.artifacts("home").newest(spec.sources(), releases),
+                Plan.of(List.of(), true),
+                Errand.BUILD);
     }
 
     private static void run(HomeWorkbench bench, ClusterSpec spec, Errand errand) throws Exception {
         Prepared prepared = prepared(bench, spec).as(errand);
-        assertTrue(bench.start(prepared, Event.Mode.APPLY, entry -> {}, line -> {}).await() == Event.Outcome.READY);
+        assertTrue(
+                bench.start(prepared, Event.Mode.APPLY, entry -> {}, line -> {}).await() == Event.Outcome.READY);
     }
 }

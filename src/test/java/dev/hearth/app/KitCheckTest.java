@@ -30,7 +30,11 @@ class KitCheckTest extends TypedCommands {
     @Test
     void aKitIsComparedWithTheClusterThatItIsFor() throws Exception {
         build(3, "platform");
-        Path kit = Path.of(bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec().platform().recovery().file());
+        Path kit = Path.of(bench.check(bench.planFiles().read(Path.of(plan)).draft())
+                .spec()
+                .platform()
+                .recovery()
+                .file());
         Secret passphrase = bench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::all);
         assertTrue(out.toString().contains("1/1 sealing keys open a test value"), this::all);
@@ -42,36 +46,65 @@ class KitCheckTest extends TypedCommands {
         Map<String, Secret> older = new TreeMap<>(files);
         older.remove("sealing-keys.yaml");
         bench.kits().write(folder.resolve("older.age"), passphrase, older);
-        assertEquals(ExitCodes.CHANGES, run("kit", "check", folder.resolve("older.age").toString(), plan), this::all);
+        assertEquals(
+                ExitCodes.CHANGES,
+                run("kit", "check", folder.resolve("older.age").toString(), plan),
+                this::all);
         assertTrue(err.toString().contains("sealing keys 0/1"), err::toString);
 
-        Path draft = Files.copy(Path.of(plan), bench.clusters().folder("practice").resolve("draft.yaml"));
+        Path draft =
+                Files.copy(Path.of(plan), bench.clusters().folder("practice").resolve("draft.yaml"));
         String now = Files.readString(draft);
-        Map<String, Integer> plans = Map.of(now + "accepted: [node1/res.mem]\n", ExitCodes.OK, now.replace("192.168.5.13", "192.168.5.14"), ExitCodes.CHANGES, "[", ExitCodes.CHANGES);
+        Map<String, Integer> plans = Map.of(
+                now + "accepted: [node1/res.mem]\n",
+                ExitCodes.OK,
+                now.replace("192.168.5.13", "192.168.5.14"),
+                ExitCodes.CHANGES,
+                "[",
+                ExitCodes.CHANGES);
         for (Map.Entry<String, Integer> each : plans.entrySet()) {
             older.putAll(files);
             older.put("plan.yaml", Secret.of(each.getKey()));
             bench.kits().write(folder.resolve("older.age"), passphrase, older);
-            assertEquals(each.getValue(), run("kit", "check", folder.resolve("older.age").toString(), plan), this::all);
-            assertEquals(each.getValue() == ExitCodes.CHANGES, err.toString().contains("has older: plan.yaml"), err::toString);
+            assertEquals(
+                    each.getValue(),
+                    run("kit", "check", folder.resolve("older.age").toString(), plan),
+                    this::all);
+            assertEquals(
+                    each.getValue() == ExitCodes.CHANGES,
+                    err.toString().contains("has older: plan.yaml"),
+                    err::toString);
         }
         Files.delete(draft);
 
         Map<String, Secret> others = new TreeMap<>(files);
         others.put("server-token", Secret.of("K10" + "ab".repeat(32) + "::server:x"));
         bench.kits().write(folder.resolve("others.age"), passphrase, others);
-        assertEquals(ExitCodes.FAILED, run("kit", "check", folder.resolve("others.age").toString(), plan), this::all);
+        assertEquals(
+                ExitCodes.FAILED,
+                run("kit", "check", folder.resolve("others.age").toString(), plan),
+                this::all);
         assertTrue(err.toString().contains("belongs to another cluster"), err::toString);
 
         bench.kits().write(folder.resolve("locked.age"), Secret.of("another"), files);
-        assertEquals(ExitCodes.FAILED, run("kit", "check", folder.resolve("locked.age").toString(), plan), this::all);
+        assertEquals(
+                ExitCodes.FAILED,
+                run("kit", "check", folder.resolve("locked.age").toString(), plan),
+                this::all);
         assertTrue(err.toString().contains("passphrase does not open"), err::toString);
-        assertEquals(ExitCodes.FAILED, run("kit", "check", folder.resolve("none.age").toString(), plan), this::all);
+        assertEquals(
+                ExitCodes.FAILED, run("kit", "check", folder.resolve("none.age").toString(), plan), this::all);
 
         bench.secrets().put(SecretRef.checkPassphrase(), Secret.of("another"));
-        ClusterSpec spec = Objects.requireNonNull(bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
-        Workbench.Prepared check = bench.operations().checkKit(spec, folder.resolve("locked.age"), SecretRef.checkPassphrase());
-        assertEquals(Event.Outcome.READY, bench.start(check, check.errand().mode(), entry -> {}, line -> {}).await(), "the window hands over what was typed for this check alone");
+        ClusterSpec spec = Objects.requireNonNull(
+                bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec());
+        Workbench.Prepared check =
+                bench.operations().checkKit(spec, folder.resolve("locked.age"), SecretRef.checkPassphrase());
+        assertEquals(
+                Event.Outcome.READY,
+                bench.start(check, check.errand().mode(), entry -> {}, line -> {})
+                        .await(),
+                "the window hands over what was typed for this check alone");
 
         bench.homelab().power("node3", false);
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::all);
@@ -87,15 +120,29 @@ class KitCheckTest extends TypedCommands {
     @Test
     void aNewSealingKeyComesWithANewKitAndAnOldCopyIsStaleThen() throws Exception {
         build(3, "platform");
-        Path kit = Path.of(bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec().platform().recovery().file());
+        Path kit = Path.of(bench.check(bench.planFiles().read(Path.of(plan)).draft())
+                .spec()
+                .platform()
+                .recovery()
+                .file());
         Secret passphrase = bench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
-        bench.kits().write(folder.resolve("copy.age"), passphrase, bench.kits().read(kit, passphrase).orElseThrow());
+        bench.kits()
+                .write(
+                        folder.resolve("copy.age"),
+                        passphrase,
+                        bench.kits().read(kit, passphrase).orElseThrow());
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--new-sealing-key", "--dry-run"), this::all);
         assertEquals(ExitCodes.OK, run("repair", plan, "--new-sealing-key"), this::all);
-        assertTrue(out.toString().contains("Repaired: cluster/sealing-key (another key is asked for)") && out.toString().contains("Replace your copies of the kit"), this::all);
+        assertTrue(
+                out.toString().contains("Repaired: cluster/sealing-key (another key is asked for)")
+                        && out.toString().contains("Replace your copies of the kit"),
+                this::all);
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::all);
         assertTrue(out.toString().contains("2/2 sealing keys open a test value"), this::all);
-        assertEquals(ExitCodes.CHANGES, run("kit", "check", folder.resolve("copy.age").toString(), plan), this::all);
+        assertEquals(
+                ExitCodes.CHANGES,
+                run("kit", "check", folder.resolve("copy.age").toString(), plan),
+                this::all);
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
         assertTrue(out.toString().contains("Nothing had drifted."), this::all);
     }
@@ -105,9 +152,13 @@ class KitCheckTest extends TypedCommands {
     void aPlanThatChangesNeedsTheKitBeforeAnythingElse() throws Exception {
         build(2, "platform");
         String before = Files.readString(Path.of(plan));
-        ClusterDraft three = bench.firstDraft().withNodes(bench.firstDraft().nodes().subList(0, 3));
+        ClusterDraft three =
+                bench.firstDraft().withNodes(bench.firstDraft().nodes().subList(0, 3));
         bench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
-        assertEquals(ExitCodes.FINDINGS, run("add-node", plan, "--name", "node3", "--host", "192.168.5.13", "--accept-new-host-keys"), this::all);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("add-node", plan, "--name", "node3", "--host", "192.168.5.13", "--accept-new-host-keys"),
+                this::all);
         assertTrue(err.toString().contains("The passphrase of the recovery kit is missing"), this::all);
         assertEquals(before, Files.readString(Path.of(plan)));
         bench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
@@ -129,7 +180,12 @@ class KitCheckTest extends TypedCommands {
         assertEquals(ExitCodes.FINDINGS, run("apply", plan), "nothing is to be done, and it would be kept");
         assertEquals(Optional.empty(), keptPassphrase());
 
-        bench.planFiles().write(built.withAdvanced(built.advanced().withRegistries(new TreeMap<>(Map.of("docker.io", List.of("https://mirror.example.com"))))), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        built.withAdvanced(built.advanced()
+                                .withRegistries(
+                                        new TreeMap<>(Map.of("docker.io", List.of("https://mirror.example.com"))))),
+                        Path.of(plan));
         for (String command : List.of("apply", "repair")) {
             assertEquals(ExitCodes.FINDINGS, run(command, plan), this::all);
             assertTrue(err.toString().contains("The passphrase does not open the recovery kit"), this::all);
@@ -138,7 +194,9 @@ class KitCheckTest extends TypedCommands {
         Map<String, Secret> files = bench.kits().read(kit, passphrase).orElseThrow();
         Map<String, Secret> others = new TreeMap<>(files);
         others.put("server-token", Secret.of("K10" + "ab".repeat(32) + "::server:x"));
-        others.put("sealing-keys.yaml", Secret.of(SealedSecrets.key(TestKeys.newer()).yaml()));
+        others.put(
+                "sealing-keys.yaml",
+                Secret.of(SealedSecrets.key(TestKeys.newer()).yaml()));
         bench.kits().write(kit, passphrase, others);
         assertEquals(ExitCodes.FINDINGS, run("apply", plan), this::all);
         assertTrue(err.toString().contains("belongs to another cluster"), this::all);
@@ -150,7 +208,8 @@ class KitCheckTest extends TypedCommands {
     }
 
     private Optional<Secret> keptPassphrase() throws Exception {
-        return Optional.ofNullable(bench.keychain().read("practice").orElseThrow().get(SecretRef.recoveryPassphrase()));
+        return Optional.ofNullable(
+                bench.keychain().read("practice").orElseThrow().get(SecretRef.recoveryPassphrase()));
     }
 
     @Test

@@ -31,7 +31,8 @@ class LateLockTest extends TwoHearths {
 
     @Test
     void ofTwoThatDidNotSeeEachOtherTheOneThatFindsOutStops() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             apart(ann, bob);
             ann.takeOpen();
             assertEquals(ProblemCode.CLUSTER_BUSY, refused(ann).code());
@@ -41,7 +42,8 @@ class LateLockTest extends TwoHearths {
     @Test
     void whoHoldsNothingAsksAgainBeforeEachChange() throws Exception {
         hosts.off.addAll(List.of("node1", "node2", "node3"));
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             ann.hold();
             hosts.off.clear();
             bob.hold();
@@ -51,7 +53,8 @@ class LateLockTest extends TwoHearths {
 
     @Test
     void oneThatLetsGoAtOnceIsNoRival() throws Exception {
-        try (ClusterLock ann = lock("ann"); ClusterLock bob = lock("bob")) {
+        try (ClusterLock ann = lock("ann");
+                ClusterLock bob = lock("bob")) {
             apart(ann, bob);
             Thread.ofVirtual().start(() -> {
                 LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());

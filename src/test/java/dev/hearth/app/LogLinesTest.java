@@ -14,8 +14,14 @@ class LogLinesTest {
     @Test
     void nothingThatIsLoggedCommandsTheTerminal() {
         LoggerContext context = new LoggerContext();
-        String said = new LogLines(context).doLayout(new LoggingEvent("", context.getLogger("kube"), Level.WARN, "node \033]52;c;cm0=\007 is\naway",
-                new IllegalStateException("\033[2J"), null));
+        String said = new LogLines(context)
+                .doLayout(new LoggingEvent(
+                        "",
+                        context.getLogger("kube"),
+                        Level.WARN,
+                        "node \033]52;c;cm0=\007 is\naway",
+                        new IllegalStateException("\033[2J"),
+                        null));
         assertEquals(-1, said.indexOf('\033'), said);
         assertTrue(said.contains(".]52;c;cm0=. is\naway") && said.contains("IllegalStateException: .[2J"), said);
     }

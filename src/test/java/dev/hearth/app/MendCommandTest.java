@@ -29,20 +29,36 @@ class MendCommandTest extends TypedCommands {
 
         Files.writeString(Path.of(plan), "mend: [node2/net.fw]\n", StandardOpenOption.APPEND);
         assertEquals(ExitCodes.CHANGES, run("plan", plan), this::all);
-        assertTrue(out.toString().contains("Open ufw prepend allow from 192.168.5.13 to any port 8472 proto udp comment Hearth (node2)"), this::all);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "Open ufw prepend allow from 192.168.5.13 to any port 8472 proto udp comment Hearth (node2)"),
+                this::all);
         assertEquals(ExitCodes.OK, run("apply", plan), this::all);
         assertEquals(ExitCodes.OK, run("plan", plan), this::all);
 
-        String[] adding = {"add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--role", "agent", "--accept-new-host-keys"};
+        String[] adding = {
+            "add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--role", "agent", "--accept-new-host-keys"
+        };
         assertEquals(ExitCodes.FINDINGS, run(adding), this::all);
-        assertTrue(out.toString().contains("Open ufw prepend allow from 192.168.5.14 to any port 8472 proto udp comment Hearth (node2)"), this::all);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "Open ufw prepend allow from 192.168.5.14 to any port 8472 proto udp comment Hearth (node2)"),
+                this::all);
         assertTrue(err.toString().contains("--accept-firewall-rules"), this::all);
-        assertEquals(ExitCodes.OK, run(Stream.concat(Stream.of(adding), Stream.of("--accept-firewall-rules")).toArray(String[]::new)), this::all);
+        assertEquals(
+                ExitCodes.OK,
+                run(Stream.concat(Stream.of(adding), Stream.of("--accept-firewall-rules"))
+                        .toArray(String[]::new)),
+                this::all);
         assertTrue(out.toString().contains("Firewall rules are added on node2, 1 in all."), this::all);
         assertEquals(ExitCodes.OK, run("plan", plan), this::all);
 
         assertEquals(ExitCodes.OK, run("remove-node", plan, "node4", "--confirm", "node4"), this::all);
-        assertTrue(out.toString().contains("ufw delete allow from 192.168.5.14 to any port 8472 proto udp comment Hearth"), this::all);
+        assertTrue(
+                out.toString().contains("ufw delete allow from 192.168.5.14 to any port 8472 proto udp comment Hearth"),
+                this::all);
         assertTrue(leftovers("192.168.5.12").contains("rule allow from 192.168.5.13 "), "the others are let in still");
         assertFalse(leftovers("192.168.5.12").contains("192.168.5.14"));
         assertEquals(ExitCodes.OK, run("uninstall", plan, "--confirm", "practice"), this::all);
@@ -61,7 +77,10 @@ class MendCommandTest extends TypedCommands {
         bench.homelab().set(Fault.CLOCK_OFF, false);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--json"), this::all);
         String last = out.toString().lines().reduce((one, next) -> next).orElseThrow();
-        assertTrue(last.contains("\"event\":\"likely-causes\",\"steps\":[\"node2/join-server\"],\"causes\":[{\"id\":\"node2/time.skew\""), this::all);
+        assertTrue(
+                last.contains(
+                        "\"event\":\"likely-causes\",\"steps\":[\"node2/join-server\"],\"causes\":[{\"id\":\"node2/time.skew\""),
+                this::all);
 
         bench.homelab().set(Fault.CLOCK_OFF, false);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--json", "--no-diagnosis"), this::all);

@@ -26,9 +26,11 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class OnceHostsTest {
-    private static final SshAccess NODE = new SshAccess("192.168.5.11", 22, "homelab", new SshAccess.Login.Agent(), null, null);
+    private static final SshAccess NODE =
+            new SshAccess("192.168.5.11", 22, "homelab", new SshAccess.Login.Agent(), null, null);
     private static final RemoteCommand UNIT = RemoteCommand.of("unit-state", "systemctl", "show", "k3s");
-    private static final RemoteCommand OTHER = RemoteCommand.of("read-file", "cat").asRoot();
+    private static final RemoteCommand OTHER =
+            RemoteCommand.of("read-file", "cat").asRoot();
 
     private final List<RemoteCommand> asked = new ArrayList<>();
     private boolean away;
@@ -37,18 +39,20 @@ class OnceHostsTest {
 
     /** Its commands are written down and answered with their number. */
     private <T> T played(Class<T> port, SshAccess access) {
-        return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> switch (method.getName()) {
-            case "connect" -> played(RemoteHost.class, access);
-            case "access" -> access;
-            case "run" -> {
-                asked.add((RemoteCommand) arguments[0]);
-                if (away) {
-                    throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host())).asException();
-                }
-                yield answered((RemoteCommand) arguments[0]);
-            }
-            default -> throw new UnsupportedOperationException(method.getName());
-        }));
+        return port.cast(Proxy.newProxyInstance(
+                port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "connect" -> played(RemoteHost.class, access);
+                    case "access" -> access;
+                    case "run" -> {
+                        asked.add((RemoteCommand) arguments[0]);
+                        if (away) {
+                            throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
+                                    .asException();
+                        }
+                        yield answered((RemoteCommand) arguments[0]);
+                    }
+                    default -> throw new UnsupportedOperationException(method.getName());
+                }));
     }
 
     /** With its number; several that were asked together with theirs, but for those that are not answered. */
@@ -57,11 +61,22 @@ class OnceHostsTest {
         if (command.input() == null) {
             return new CommandResult(0, number, "");
         }
-        String[] marks = command.input().revealText().lines().filter(line -> line.endsWith(" $?")).map(line -> line.split(" ")[3]).limit(answers).toArray(String[]::new);
+        String[] marks = command.input()
+                .revealText()
+                .lines()
+                .filter(line -> line.endsWith(" $?"))
+                .map(line -> line.split(" ")[3])
+                .limit(answers)
+                .toArray(String[]::new);
         StringBuilder out = new StringBuilder();
         StringBuilder err = new StringBuilder();
         for (int i = 0; i < marks.length; i++) {
-            out.append(number).append('.').append(i).append('\n').append(marks[i]).append(" 0\n");
+            out.append(number)
+                    .append('.')
+                    .append(i)
+                    .append('\n')
+                    .append(marks[i])
+                    .append(" 0\n");
             err.append('\n').append(marks[i]).append('\n');
         }
         return new CommandResult(0, out.length() == 0 ? number : out.toString(), err.toString());
@@ -94,7 +109,10 @@ class OnceHostsTest {
         end(run);
         baton.hold();
         hosts.look();
-        assertEquals(List.of("7", "7"), List.of(answer(UNIT), answer(UNIT)), "neither many acts nor one that came too late outlast their run");
+        assertEquals(
+                List.of("7", "7"),
+                List.of(answer(UNIT), answer(UNIT)),
+                "neither many acts nor one that came too late outlast their run");
     }
 
     @Test

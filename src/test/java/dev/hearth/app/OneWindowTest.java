@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class OneWindowTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final List<Optional<Path>> visits = new CopyOnWriteArrayList<>();
 
@@ -34,8 +35,15 @@ class OneWindowTest {
         try (OneWindow first = OneWindow.claim(socket, this::visit).orElseThrow()) {
             assertTrue(OneWindow.shownBefore(socket, Optional.empty()));
             assertTrue(OneWindow.shownBefore(socket, Optional.of(folder.resolve("home \u00e4.yaml"))));
-            assertFalse(OneWindow.shownBefore(socket, Optional.of(folder.resolve("busy.yaml"))), "needs a window of its own");
-            assertEquals(List.of(Optional.empty(), Optional.of(folder.resolve("home \u00e4.yaml")), Optional.of(folder.resolve("busy.yaml"))), visits);
+            assertFalse(
+                    OneWindow.shownBefore(socket, Optional.of(folder.resolve("busy.yaml"))),
+                    "needs a window of its own");
+            assertEquals(
+                    List.of(
+                            Optional.empty(),
+                            Optional.of(folder.resolve("home \u00e4.yaml")),
+                            Optional.of(folder.resolve("busy.yaml"))),
+                    visits);
             assertTrue(OneWindow.claim(socket, this::visit).isEmpty(), "the first stays the first");
             assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(socket.getParent())));
         }

@@ -31,7 +31,12 @@ class OtherComputerTest extends TypedCommands {
         leaveOnlyThePlan();
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::all);
         assertTrue(out.toString().contains("3 of 3 servers vote"), this::all);
-        assertTrue(out.toString().lines().anyMatch(line -> line.matches("Traefik +(\\d+) of \\1 steps as planned, 1 of 1 workloads ready")), this::all);
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .anyMatch(line ->
+                                line.matches("Traefik +(\\d+) of \\1 steps as planned, 1 of 1 workloads ready")),
+                this::all);
         assertFalse(api().nodes().isEmpty(), "its kubeconfig is here now");
     }
 
@@ -48,33 +53,51 @@ class OtherComputerTest extends TypedCommands {
     @Test
     void theDeployKeyComesFromTheCluster() throws Exception {
         ClusterDraft draft = bench.firstDraft();
-        ClusterDraft whole = draft.withPlatform(draft.platform().withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", "")));
+        ClusterDraft whole = draft.withPlatform(
+                draft.platform().withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", "")));
         bench.planFiles().write(whole, Path.of(plan));
         assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::all);
         leaveOnlyThePlan();
         Recipes recipes = new Recipes(bench, bench.hosts(), bench.homelab().apis(), KnownSums.inMemory());
-        GitTarget.Ssh target = (GitTarget.Ssh) bench.check(whole).spec().platform().git();
+        GitTarget.Ssh target =
+                (GitTarget.Ssh) bench.check(whole).spec().platform().git();
         ClusterSpec spec = Objects.requireNonNull(bench.check(whole).spec());
         assertEquals(Optional.of(Secret.of("practice")), recipes.deployKey(target, spec));
-        assertEquals(Optional.empty(), recipes.deployKey(new GitTarget.Ssh("git@git.example.com:ann/other.git", "main", null), spec));
+        assertEquals(
+                Optional.empty(),
+                recipes.deployKey(new GitTarget.Ssh("git@git.example.com:ann/other.git", "main", null), spec));
         bench.clusters().save(whole);
-        assertEquals(Optional.of(Secret.of("practice")), recipes.deployKey(target, bench.clusters().folder("practice")), "the window knows the plan by its folder");
+        assertEquals(
+                Optional.of(Secret.of("practice")),
+                recipes.deployKey(target, bench.clusters().folder("practice")),
+                "the window knows the plan by its folder");
     }
 
     @Test
     void nobodyIsAskedForAKeyWhereNoClusterStands() throws Exception {
-        ClusterSpec spec = Objects.requireNonNull(bench.check(bench.firstDraft()).spec());
+        ClusterSpec spec =
+                Objects.requireNonNull(bench.check(bench.firstDraft()).spec());
         Recipes recipes = new Recipes(bench, bench.hosts(), bench.homelab().apis(), KnownSums.inMemory());
-        assertEquals(Optional.empty(), recipes.deployKey(new GitTarget.Ssh("git@git.example.com:ann/home.git", "main", null), spec));
+        assertEquals(
+                Optional.empty(),
+                recipes.deployKey(new GitTarget.Ssh("git@git.example.com:ann/home.git", "main", null), spec));
     }
 
     /** The kit is on the other computer: here the plan names a file that is not there. */
     private void leaveOnlyThePlan() throws Exception {
         ClusterDraft left = bench.planFiles().read(Path.of(plan)).draft();
-        bench.planFiles().write(left.withPlatform(left.platform().withRecovery(new ClusterDraft.Recovery(folder.resolve("none.age").toString(), "practice", ""))), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        left.withPlatform(left.platform()
+                                .withRecovery(new ClusterDraft.Recovery(
+                                        folder.resolve("none.age").toString(), "practice", ""))),
+                        Path.of(plan));
         Artifacts artifacts = bench.artifacts("practice");
         Releases releases = artifacts.releases(Sources.upstream());
-        for (Download download : Stream.of(releases.manifests(false), releases.k3s().binary().values()).flatMap(Collection::stream).toList()) {
+        for (Download download : Stream.of(
+                        releases.manifests(false), releases.k3s().binary().values())
+                .flatMap(Collection::stream)
+                .toList()) {
             if (artifacts.cached(download).isPresent()) {
                 Files.delete(artifacts.cached(download).get().file());
             }

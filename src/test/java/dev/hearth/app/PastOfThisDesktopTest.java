@@ -36,7 +36,10 @@ class PastOfThisDesktopTest {
 
     @BeforeEach
     void open() {
-        bench = new HomeWorkbench(new Folders(home.resolve("config"), home.resolve("data"), home.resolve("cache"), home.resolve("state")), Map.of(), home);
+        bench = new HomeWorkbench(
+                new Folders(home.resolve("config"), home.resolve("data"), home.resolve("cache"), home.resolve("state")),
+                Map.of(),
+                home);
     }
 
     @AfterEach
@@ -55,14 +58,20 @@ class PastOfThisDesktopTest {
     }
 
     private Optional<Past> past(String cluster) throws Exception {
-        Plan plan = Experience.in(bench, bench.prepare(Objects.requireNonNull(bench.check(named(cluster)).spec()))).plan();
+        Plan plan = Experience.in(
+                        bench,
+                        bench.prepare(Objects.requireNonNull(
+                                bench.check(named(cluster)).spec())))
+                .plan();
         return plan.past(plan.ordinal(START).orElseThrow());
     }
 
     private void keep(String cluster, int seconds, boolean built) throws Exception {
         bench.clusters().create(named(cluster));
-        try (FileJournal journal = FileJournal.open(bench.clusters().folder(cluster).resolve("journal.jsonl"))) {
-            journal.append(List.of(new Entry(1, Instant.EPOCH, new Event.RunStarted("plan", Event.Mode.APPLY, List.of(START))),
+        try (FileJournal journal =
+                FileJournal.open(bench.clusters().folder(cluster).resolve("journal.jsonl"))) {
+            journal.append(List.of(
+                    new Entry(1, Instant.EPOCH, new Event.RunStarted("plan", Event.Mode.APPLY, List.of(START))),
                     new Entry(2, Instant.EPOCH, new Event.StepDone(START, "active", Duration.ofSeconds(seconds)))));
         }
         if (built) {
@@ -71,6 +80,8 @@ class PastOfThisDesktopTest {
     }
 
     private static ClusterDraft named(String cluster) {
-        return Samples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")).withName(cluster);
+        return Samples.draft()
+                .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"))
+                .withName(cluster);
     }
 }

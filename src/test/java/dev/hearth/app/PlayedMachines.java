@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a script with the real bash; its ssh leads to folders in the place of machines, whose programs are played. */
 final class PlayedMachines {
-    private static final List<String> PROGRAMS = List.of("id", "uname", "sleep", "curl", "sudo", "ip", "ping", "sysctl", "systemctl", "k3s");
+    private static final List<String> PROGRAMS =
+            List.of("id", "uname", "sleep", "curl", "sudo", "ip", "ping", "sysctl", "systemctl", "k3s");
 
     private final Path homelab;
 
@@ -32,7 +33,8 @@ final class PlayedMachines {
         for (NodeSpec node : spec.nodes()) {
             Path root = Files.createDirectories(homelab.resolve(node.name()));
             Files.createDirectories(root.resolve("usr/local/bin"));
-            Files.writeString(root.resolve("password"), "practice of " + node.name().substring(0, 4));
+            Files.writeString(
+                    root.resolve("password"), "practice of " + node.name().substring(0, 4));
             Files.writeString(root.resolve("address"), node.address().toString());
             Files.writeString(root.resolve("interface"), "eth0");
             Files.writeString(root.resolve("route"), "eth0");
@@ -57,7 +59,9 @@ final class PlayedMachines {
     }
 
     List<Manifest> applied() throws IOException {
-        return Documents.parse(Files.readString(homelab.resolve("applied-by-hearth"))).stream().map(Documents::manifest).toList();
+        return Documents.parse(Files.readString(homelab.resolve("applied-by-hearth"))).stream()
+                .map(Documents::manifest)
+                .toList();
     }
 
     /** @param typed lines that somebody answers questions with */
@@ -67,7 +71,9 @@ final class PlayedMachines {
         builder.environment().merge("PATH", homelab.resolve("bin").toString(), (path, bin) -> bin + ":" + path);
         Path input = Files.writeString(homelab.resolve("typed"), typed);
         Path output = homelab.resolve("output");
-        Process bash = builder.redirectInput(input.toFile()).redirectOutput(output.toFile()).start();
+        Process bash = builder.redirectInput(input.toFile())
+                .redirectOutput(output.toFile())
+                .start();
         if (!bash.waitFor(300, TimeUnit.SECONDS)) {
             bash.destroyForcibly();
         }

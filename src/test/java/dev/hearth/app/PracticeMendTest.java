@@ -52,25 +52,42 @@ class PracticeMendTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "OLD_VIP|node2/old.vip|node2/old.vip,cluster/ip.vip.free|node2/mend-old-vip|ip addr del 192.168.5.200/32 dev eth0",
-        "CLOCK_OFF|node2/time.sync|node2/time.sync,node2/time.skew|node2/mend-time-sync|timedatectl set-ntp true",
-        "FIREWALL_8472|node2/net.fw|node2/net.fw,node1/net.mesh.ports,node3/net.mesh.ports|node2/mend-net-fw|ufw prepend allow from 192.168.5.11 to any port 8472 proto udp comment Hearth",
-        "NO_MEMORY_CGROUP|node2/os.cgroup|node2/os.cgroup|node2/mend-os-cgroup|/boot/firmware/cmdline.txt: + cgroup_memory=1 cgroup_enable=memory"
-    })
-    void whatIsLeftToHearthIsPutRightOnce(Fault fault, String id, String found, String step, String line) throws Exception {
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "OLD_VIP|node2/old.vip|node2/old.vip,cluster/ip.vip.free|node2/mend-old-vip|ip addr del 192.168.5.200/32 dev eth0",
+                "CLOCK_OFF|node2/time.sync|node2/time.sync,node2/time.skew|node2/mend-time-sync|timedatectl set-ntp true",
+                "FIREWALL_8472|node2/net.fw|node2/net.fw,node1/net.mesh.ports,node3/net.mesh.ports|node2/mend-net-fw|ufw prepend allow from 192.168.5.11 to any port 8472 proto udp comment Hearth",
+                "NO_MEMORY_CGROUP|node2/os.cgroup|node2/os.cgroup|node2/mend-os-cgroup|/boot/firmware/cmdline.txt: + cgroup_memory=1 cgroup_enable=memory"
+            })
+    void whatIsLeftToHearthIsPutRightOnce(Fault fault, String id, String found, String step, String line)
+            throws Exception {
         bench.homelab().set(fault, true);
         Report report = inspect(Decisions.NONE);
         assertEquals(Set.of(found.split(",")), ids(report.open(Decisions.NONE)), "it stops the build");
-        assertTrue(report.open(Decisions.NONE).stream().allMatch(finding -> finding.offers().stream().map(Offer::id).toList().equals(List.of(id))), report::toString);
+        assertTrue(
+                report.open(Decisions.NONE).stream()
+                        .allMatch(finding -> finding.offers().stream()
+                                .map(Offer::id)
+                                .toList()
+                                .equals(List.of(id))),
+                report::toString);
         Offer offer = report.open(Decisions.NONE).getFirst().offers().getFirst();
-        assertTrue(String.join("\n", offer.lines()).contains(line), () -> offer.lines().toString());
+        assertTrue(
+                String.join("\n", offer.lines()).contains(line),
+                () -> offer.lines().toString());
         Decisions mended = Decisions.NONE.mend(List.of(id), true);
         assertEquals(List.of(), report.open(mended));
 
         assertEquals(Event.Outcome.READY, run(mended, Event.Mode.DRY_RUN), this::failures);
-        assertTrue(events.stream().anyMatch(event -> event instanceof Event.StepWouldAct would && would.step().value().equals(step)
-                && would.changes().stream().anyMatch(change -> change.subject().contains(line) && change.place().equals("node2"))), "the review shows it");
+        assertTrue(
+                events.stream()
+                        .anyMatch(event -> event instanceof Event.StepWouldAct would
+                                && would.step().value().equals(step)
+                                && would.changes().stream()
+                                        .anyMatch(change -> change.subject().contains(line)
+                                                && change.place().equals("node2"))),
+                "the review shows it");
         assertTrue(bench.homelab().has(fault), "looking changes nothing");
 
         assertEquals(Event.Outcome.READY, run(mended, Event.Mode.APPLY), this::failures);
@@ -83,18 +100,33 @@ class PracticeMendTest {
         assertEquals(List.of(), inspect(mended).open(mended));
     }
 
-    /** Nobody looked before, or it went wrong later: the failure itself leads to what is behind it, and the run goes on. */
+    /**
+     * Nobody looked before, or it went wrong later: the failure itself leads to what is behind it, and the run goes on.
+     */
     @ParameterizedTest
     @CsvSource({"OLD_VIP,old.vip,OLD_VIP", "CLOCK_OFF,time.skew,TIME_SYNC", "NO_MEMORY_CGROUP,os.cgroup,CGROUP"})
     void whatIsBehindAFailureIsFoundAndPutRight(Fault fault, String check, Mend mend) throws Exception {
         bench.homelab().set(fault, true);
         assertEquals(Event.Outcome.FAILED, run(Decisions.NONE, Event.Mode.APPLY));
-        Event.StepFailed failed = events.stream().filter(Event.StepFailed.class::isInstance).map(Event.StepFailed.class::cast).findFirst().orElseThrow();
-        Failure failure = new Failure(failed.problem(), "join", failed.step().value().startsWith("node2/") ? "node2" : "");
-        Finding cause = bench.diagnosis().look(spec(Decisions.NONE), List.of(failure)).causes(failure).getFirst();
+        Event.StepFailed failed = events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .map(Event.StepFailed.class::cast)
+                .findFirst()
+                .orElseThrow();
+        Failure failure =
+                new Failure(failed.problem(), "join", failed.step().value().startsWith("node2/") ? "node2" : "");
+        Finding cause = bench.diagnosis()
+                .look(spec(Decisions.NONE), List.of(failure))
+                .causes(failure)
+                .getFirst();
         assertEquals("node2/" + check, cause.id());
-        assertEquals(List.of(mend.id("node2")), cause.offers().stream().map(Offer::id).toList());
-        assertEquals(Event.Outcome.READY, run(Decisions.NONE.mend(List.of(mend.id("node2")), true), Event.Mode.APPLY), this::failures);
+        assertEquals(
+                List.of(mend.id("node2")),
+                cause.offers().stream().map(Offer::id).toList());
+        assertEquals(
+                Event.Outcome.READY,
+                run(Decisions.NONE.mend(List.of(mend.id("node2")), true), Event.Mode.APPLY),
+                this::failures);
         assertFalse(bench.homelab().has(fault));
     }
 
@@ -137,7 +169,10 @@ class PracticeMendTest {
 
     private ClusterSpec spec(Decisions decisions) {
         ClusterDraft draft = bench.firstDraft();
-        return Objects.requireNonNull(bench.check(draft.withPlatform(draft.platform().withScope("control-plane")).withDecisions(decisions)).spec());
+        return Objects.requireNonNull(
+                bench.check(draft.withPlatform(draft.platform().withScope("control-plane"))
+                                .withDecisions(decisions))
+                        .spec());
     }
 
     private Event.Outcome run(Decisions decisions, Event.Mode mode) throws Exception {
@@ -146,18 +181,29 @@ class PracticeMendTest {
 
     private Event.Outcome run(Workbench.Prepared prepared, Event.Mode mode) throws Exception {
         events.clear();
-        return bench.start(prepared, mode, entry -> events.add(entry.event()), line -> log.add(line.text())).await();
+        return bench.start(prepared, mode, entry -> events.add(entry.event()), line -> log.add(line.text()))
+                .await();
     }
 
     private List<String> acts() {
-        return events.stream().filter(Event.StepActing.class::isInstance).map(event -> ((Event.StepActing) event).step().value()).toList();
+        return events.stream()
+                .filter(Event.StepActing.class::isInstance)
+                .map(event -> ((Event.StepActing) event).step().value())
+                .toList();
     }
 
     private List<ProblemCode> failed() {
-        return events.stream().filter(Event.StepFailed.class::isInstance).map(event -> ((Event.StepFailed) event).problem().code()).distinct().toList();
+        return events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .map(event -> ((Event.StepFailed) event).problem().code())
+                .distinct()
+                .toList();
     }
 
     private String failures() {
-        return events.stream().filter(Event.StepFailed.class::isInstance).toList().toString();
+        return events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .toList()
+                .toString();
     }
 }

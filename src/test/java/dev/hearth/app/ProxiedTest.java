@@ -38,7 +38,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The proxy that the user chose is the one of everything that Hearth asks of the internet, whatever library asks it. */
+/**
+ * The proxy that the user chose is the one of everything that Hearth asks of the internet, whatever library asks it.
+ */
 class ProxiedTest {
     private final ProxySelector before = ProxySelector.getDefault();
     private final BlockingQueue<String> asked = new LinkedBlockingQueue<>();
@@ -71,8 +73,11 @@ class ProxiedTest {
     private void serve() {
         while (!proxy.isClosed()) {
             try (Socket socket = proxy.accept()) {
-                asked.add(new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII)).readLine());
-                socket.getOutputStream().write("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                asked.add(new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII))
+                        .readLine());
+                socket.getOutputStream()
+                        .write("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"
+                                .getBytes(StandardCharsets.US_ASCII));
             } catch (IOException e) {
                 // The one who asked is gone, or the test is over.
             }
@@ -97,19 +102,35 @@ class ProxiedTest {
 
     @Test
     void downloadsDnsProvidersAndGitGoByIt() throws Exception {
-        ArtifactCache artifacts = new ArtifactCache(folder, FirstSeen.forgetful(), KnownSums.inMemory(), Clock.system());
+        ArtifactCache artifacts =
+                new ArtifactCache(folder, FirstSeen.forgetful(), KnownSums.inMemory(), Clock.system());
         Download file = new Download("a file", "https://files.example/a", "a".repeat(64), null);
         assertEquals("CONNECT files.example:443 HTTP/1.1", first(() -> artifacts.fetch(file, Transfer.ignored())));
 
         ProviderApis providers = new ProviderApis();
-        assertEquals("CONNECT api.cloudflare.com:443 HTTP/1.1", first(() -> providers.open(new DnsProvider.Cloudflare(), Secret.of("a".repeat(40))).zoneOf("home.example")));
-        assertEquals("CONNECT api.digitalocean.com:443 HTTP/1.1", first(() -> providers.open(new DnsProvider.DigitalOcean(), Secret.of("dop_v1_0123")).zoneOf("home.example")));
+        assertEquals(
+                "CONNECT api.cloudflare.com:443 HTTP/1.1",
+                first(() -> providers
+                        .open(new DnsProvider.Cloudflare(), Secret.of("a".repeat(40)))
+                        .zoneOf("home.example")));
+        assertEquals(
+                "CONNECT api.digitalocean.com:443 HTTP/1.1",
+                first(() -> providers
+                        .open(new DnsProvider.DigitalOcean(), Secret.of("dop_v1_0123"))
+                        .zoneOf("home.example")));
         DnsProvider aws = new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1");
-        assertEquals("CONNECT route53.amazonaws.com:443 HTTP/1.1", first(() -> providers.open(aws, Secret.of("a".repeat(40))).zoneOf("home.example")));
+        assertEquals(
+                "CONNECT route53.amazonaws.com:443 HTTP/1.1",
+                first(() -> providers.open(aws, Secret.of("a".repeat(40))).zoneOf("home.example")));
 
         MemorySecretStore secrets = new MemorySecretStore();
         secrets.put(SecretRef.gitToken(), Secret.of("token"));
         GitTarget repository = new GitTarget.Https("https://git.example/ann/home.git", "main", "git");
-        assertEquals("CONNECT git.example:443 HTTP/1.1", first(() -> new JGitRemotes(secrets, folder.resolve("known_hosts"), (target, cluster) -> Optional.empty()).open(repository, folder).heads()));
+        assertEquals(
+                "CONNECT git.example:443 HTTP/1.1",
+                first(() -> new JGitRemotes(
+                                secrets, folder.resolve("known_hosts"), (target, cluster) -> Optional.empty())
+                        .open(repository, folder)
+                        .heads()));
     }
 }

@@ -26,7 +26,11 @@ import org.junit.jupiter.api.Test;
 class RefusedCommandTest extends TypedCommands {
     private void write(int nodes) throws Exception {
         ClusterDraft draft = bench.firstDraft();
-        bench.planFiles().write(draft.withNodes(draft.nodes().subList(0, nodes)).withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        draft.withNodes(draft.nodes().subList(0, nodes))
+                                .withPlatform(draft.platform().withScope("control-plane")),
+                        Path.of(plan));
     }
 
     private List<String> blocking() throws Exception {
@@ -34,7 +38,8 @@ class RefusedCommandTest extends TypedCommands {
         for (String line : out.toString().lines().toList()) {
             JsonNode json = new ObjectMapper().readTree(line);
             assertTrue(json.has("at") && json.has("event"), line);
-            if (json.path("event").asText().equals("problem") && json.path("problem").path("severity").asText().equals("blocking")) {
+            if (json.path("event").asText().equals("problem")
+                    && json.path("problem").path("severity").asText().equals("blocking")) {
                 codes.add(json.path("problem").path("code").asText());
             }
         }
@@ -44,7 +49,8 @@ class RefusedCommandTest extends TypedCommands {
     @Test
     void aProgramReadsWhyNothingWasBegun() throws Exception {
         write(2);
-        assertEquals(ExitCodes.FINDINGS, run("remove-node", plan, "node2", "--json", "--accept-new-host-keys"), this::all);
+        assertEquals(
+                ExitCodes.FINDINGS, run("remove-node", plan, "node2", "--json", "--accept-new-host-keys"), this::all);
         assertEquals(List.of("confirmation-missing"), blocking());
         assertEquals(ExitCodes.FINDINGS, run("remove-node", plan, "node9", "--json"), this::all);
         assertEquals(List.of("node-not-in-plan"), blocking());
@@ -57,7 +63,10 @@ class RefusedCommandTest extends TypedCommands {
 
     @Test
     void aProgramReadsWhatItTypedWrong() throws Exception {
-        for (String[] words : List.of(new String[] {"status", "--jsno", plan, "--json"}, new String[] {"snapshot", "list", "--json"}, new String[] {"staus", "--json"})) {
+        for (String[] words : List.of(
+                new String[] {"status", "--jsno", plan, "--json"},
+                new String[] {"snapshot", "list", "--json"},
+                new String[] {"staus", "--json"})) {
             assertEquals(ExitCodes.USAGE, run(words), this::all);
             assertEquals(List.of("command-not-understood"), blocking());
             assertFalse(err.toString().isEmpty(), "people read it, too");
@@ -72,7 +81,9 @@ class RefusedCommandTest extends TypedCommands {
         ByteArrayOutputStream read = new ByteArrayOutputStream();
         System.setOut(new PrintStream(read, true));
         try {
-            Terminal.ofThisProcess("status", plan, "--json").problem(Problem.blocking(ProblemCode.HEARTH_FAULT, Map.of("fault", "1a2b", "found", "x", "path", "fault.txt")));
+            Terminal.ofThisProcess("status", plan, "--json")
+                    .problem(Problem.blocking(
+                            ProblemCode.HEARTH_FAULT, Map.of("fault", "1a2b", "found", "x", "path", "fault.txt")));
         } finally {
             System.setOut(screen);
         }
@@ -84,9 +95,25 @@ class RefusedCommandTest extends TypedCommands {
         write(1);
         for (ProblemCode code : List.of(ProblemCode.CLUSTER_BUSY, ProblemCode.CLUSTER_LOCK_STALE)) {
             baton = Optional.of(() -> {
-                throw Problem.blocking(code, Map.of("host", "node1", "owner", "ann@laptop", "since", "2026-11-22T11:20:00Z", "seconds", "5", "path", "/run/hearth")).asException();
+                throw Problem.blocking(
+                                code,
+                                Map.of(
+                                        "host",
+                                        "node1",
+                                        "owner",
+                                        "ann@laptop",
+                                        "since",
+                                        "2026-11-22T11:20:00Z",
+                                        "seconds",
+                                        "5",
+                                        "path",
+                                        "/run/hearth"))
+                        .asException();
             });
-            assertEquals(ExitCodes.FINDINGS, run("apply", plan, "--json", "--no-diagnosis", "--accept-new-host-keys"), this::all);
+            assertEquals(
+                    ExitCodes.FINDINGS,
+                    run("apply", plan, "--json", "--no-diagnosis", "--accept-new-host-keys"),
+                    this::all);
             assertFalse(out.toString().contains("step-done"), this::all);
         }
     }

@@ -50,11 +50,13 @@ class RehearsalsTest {
     }
 
     private ClusterSpec spec(ClusterDraft draft) {
-        return Objects.requireNonNull(bench.check(draft).spec(), () -> bench.check(draft).problems().toString());
+        return Objects.requireNonNull(
+                bench.check(draft).spec(), () -> bench.check(draft).problems().toString());
     }
 
     private ClusterSpec controlPlane() {
-        return spec(bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane")));
+        return spec(
+                bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane")));
     }
 
     private ClusterSpec platform() {
@@ -64,7 +66,9 @@ class RehearsalsTest {
     private ClusterSpec grown() {
         List<ClusterDraft.Node> nodes = new ArrayList<>(bench.firstDraft().nodes());
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "", "", ClusterDraft.Ssh.empty()));
-        return spec(bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane")).withNodes(nodes));
+        return spec(bench.firstDraft()
+                .withPlatform(bench.firstDraft().platform().withScope("control-plane"))
+                .withNodes(nodes));
     }
 
     /** As the window fills it in for who chooses it. */
@@ -74,7 +78,8 @@ class RehearsalsTest {
 
     private Outcome run(ClusterSpec spec, Event.Mode mode) throws Exception {
         events.clear();
-        return bench.start(bench.prepare(spec), mode, entry -> events.add(entry.event()), line -> {}).await();
+        return bench.start(bench.prepare(spec), mode, entry -> events.add(entry.event()), line -> {})
+                .await();
     }
 
     private Outcome apply(ClusterSpec spec) throws Exception {
@@ -82,11 +87,18 @@ class RehearsalsTest {
     }
 
     private List<ProblemCode> failed() {
-        return events.stream().filter(Event.StepFailed.class::isInstance).map(event -> ((Event.StepFailed) event).problem().code()).distinct().toList();
+        return events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .map(event -> ((Event.StepFailed) event).problem().code())
+                .distinct()
+                .toList();
     }
 
     private String failures() {
-        return events.stream().filter(Event.StepFailed.class::isInstance).toList().toString();
+        return events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .toList()
+                .toString();
     }
 
     /** What keeps a build from beginning. */
@@ -95,8 +107,14 @@ class RehearsalsTest {
     }
 
     private static List<ProblemCode> codes(List<Preflight.Finding> findings) {
-        return findings.stream().filter(finding -> finding.status() == Preflight.Status.BLOCKING || finding.status() == Preflight.Status.SHOULD_FIX)
-                .map(Preflight.Finding::problem).filter(Objects::nonNull).map(Problem::code).distinct().toList();
+        return findings.stream()
+                .filter(finding -> finding.status() == Preflight.Status.BLOCKING
+                        || finding.status() == Preflight.Status.SHOULD_FIX)
+                .map(Preflight.Finding::problem)
+                .filter(Objects::nonNull)
+                .map(Problem::code)
+                .distinct()
+                .toList();
     }
 
     private void buildFails(Fault fault, ClusterSpec spec, ProblemCode named) throws Exception {
@@ -134,15 +152,29 @@ class RehearsalsTest {
     @Test
     void aFirewallClosesThePortOfPods() throws Exception {
         bench.homelab().set(Fault.FIREWALL_8472, true);
-        assertTrue(found(platform()).contains(ProblemCode.PREFLIGHT_MESH_PORTS), "the checks know it; whoever was looked at before is built on");
+        assertTrue(
+                found(platform()).contains(ProblemCode.PREFLIGHT_MESH_PORTS),
+                "the checks know it; whoever was looked at before is built on");
         assertEquals(Outcome.FAILED, apply(platform()));
         assertEquals(List.of(ProblemCode.WEBHOOK_SILENT), failed(), this::failures);
-        assertTrue(events.stream().anyMatch(event -> event instanceof Event.StepDone done && done.step().value().equals("node2/join-server")), "the machines do talk");
-        Event.StepFailed failed = events.stream().filter(Event.StepFailed.class::isInstance).map(Event.StepFailed.class::cast).findFirst().orElseThrow();
+        assertTrue(
+                events.stream()
+                        .anyMatch(event -> event instanceof Event.StepDone done
+                                && done.step().value().equals("node2/join-server")),
+                "the machines do talk");
+        Event.StepFailed failed = events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .map(Event.StepFailed.class::cast)
+                .findFirst()
+                .orElseThrow();
         Diagnosis.Failure failure = new Diagnosis.Failure(failed.problem(), "cert-manager", "");
-        List<Preflight.Finding> causes = bench.diagnosis().look(platform(), List.of(failure)).causes(failure);
-        assertEquals(ProblemCode.PREFLIGHT_FIREWALL, Objects.requireNonNull(causes.getFirst().problem()).code());
-        List<String> mends = causes.getFirst().offers().stream().map(Preflight.Offer::id).toList();
+        List<Preflight.Finding> causes =
+                bench.diagnosis().look(platform(), List.of(failure)).causes(failure);
+        assertEquals(
+                ProblemCode.PREFLIGHT_FIREWALL,
+                Objects.requireNonNull(causes.getFirst().problem()).code());
+        List<String> mends =
+                causes.getFirst().offers().stream().map(Preflight.Offer::id).toList();
         assertEquals(List.of("node2/net.fw"), mends);
         assertEquals(Outcome.READY, apply(platform().withDecisions(Decisions.NONE.mend(mends, true))), this::failures);
     }
@@ -161,7 +193,12 @@ class RehearsalsTest {
     void aNodeDiesWhileItJoins() throws Exception {
         bench.homelab().set(Fault.NODE_DIES, true);
         assertEquals(Outcome.FAILED, apply(controlPlane()));
-        assertEquals(List.of("node3/join-server"), events.stream().filter(Event.StepFailed.class::isInstance).map(event -> ((Event.StepFailed) event).step().value()).toList());
+        assertEquals(
+                List.of("node3/join-server"),
+                events.stream()
+                        .filter(Event.StepFailed.class::isInstance)
+                        .map(event -> ((Event.StepFailed) event).step().value())
+                        .toList());
         bench.homelab().set(Fault.NODE_DIES, false);
         assertEquals(Outcome.READY, apply(controlPlane()), this::failures);
     }
@@ -174,22 +211,38 @@ class RehearsalsTest {
         assertEquals(List.of(), codes(bench.operations().newcomer(grown(), node4)));
         Secret kept = bench.kubeconfigs().load(bench.kubeconfig("practice"));
         bench.kubeconfigs().delete(bench.kubeconfig("practice"));
-        assertEquals(List.of(), codes(bench.operations().newcomer(grown(), node4)), "an adopted cluster has no kubeconfig here yet");
+        assertEquals(
+                List.of(),
+                codes(bench.operations().newcomer(grown(), node4)),
+                "an adopted cluster has no kubeconfig here yet");
         bench.kubeconfigs().merge(bench.kubeconfig("practice"), "practice", kept);
         bench.homelab().set(Fault.SAN_MISSING, true);
         while (!codes(bench.operations().newcomer(grown(), node4)).equals(List.of(ProblemCode.ADD_SAN_MISSING))) {
             bench.homelab().clock().sleep(Duration.ofSeconds(5));
         }
         assertEquals(Outcome.READY, apply(controlPlane()), this::failures);
-        assertTrue(events.stream().anyMatch(event -> event instanceof Event.StepDone done && done.step().value().equals("node1/config")), "Hearth mends it");
+        assertTrue(
+                events.stream()
+                        .anyMatch(event -> event instanceof Event.StepDone done
+                                && done.step().value().equals("node1/config")),
+                "Hearth mends it");
         assertEquals(List.of(), codes(bench.operations().newcomer(grown(), node4)));
     }
 
     @Test
     void whatGoesWrongWithTheSharedAddressFollowsThePlan() throws Exception {
-        ClusterDraft first = bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane"));
+        ClusterDraft first =
+                bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane"));
         ClusterDraft.Network old = first.network();
-        ClusterDraft moved = first.withNetwork(new ClusterDraft.Network(old.subnet(), old.gateway(), old.dns(), old.dhcp(), "192.168.5.199", old.pool(), old.traefik(), old.apiName()));
+        ClusterDraft moved = first.withNetwork(new ClusterDraft.Network(
+                old.subnet(),
+                old.gateway(),
+                old.dns(),
+                old.dhcp(),
+                "192.168.5.199",
+                old.pool(),
+                old.traefik(),
+                old.apiName()));
         for (Mishap taken : List.of(mishap("vip-taken"), mishap("old-vip"))) {
             taken.set(true, moved);
             assertTrue(taken.meets(moved) && found(spec(moved)).contains(ProblemCode.PREFLIGHT_VIP_TAKEN), taken::id);
@@ -200,11 +253,18 @@ class RehearsalsTest {
         assertEquals(Outcome.READY, apply(spec(moved)), this::failures);
         mishap("san-missing").set(true, first);
         assertEquals(Outcome.READY, apply(spec(moved)), this::failures);
-        assertTrue(events.stream().anyMatch(event -> event instanceof Event.StepActing act && act.step().value().equals("node1/config")), "it was the address of the cluster that stands");
+        assertTrue(
+                events.stream()
+                        .anyMatch(event -> event instanceof Event.StepActing act
+                                && act.step().value().equals("node1/config")),
+                "it was the address of the cluster that stands");
     }
 
     private Mishap mishap(String id) {
-        return bench.mishaps().stream().filter(mishap -> mishap.id().equals(id)).findFirst().orElseThrow();
+        return bench.mishaps().stream()
+                .filter(mishap -> mishap.id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -227,9 +287,17 @@ class RehearsalsTest {
         assertEquals(List.of(ProblemCode.SEALING_KEY_LOST), failed(), this::failures);
         bench.homelab().set(Fault.SEALING_KEY_LOST, false);
         assertEquals(Outcome.READY, apply(platform()), this::failures);
-        assertEquals(Optional.of("0 keys; 1 in the kit"), events.stream().filter(Event.StepActing.class::isInstance).map(Event.StepActing.class::cast)
-                .filter(act -> act.step().value().equals("cluster/sealing-key")).map(Event.StepActing::why).findFirst());
+        assertEquals(
+                Optional.of("0 keys; 1 in the kit"),
+                events.stream()
+                        .filter(Event.StepActing.class::isInstance)
+                        .map(Event.StepActing.class::cast)
+                        .filter(act -> act.step().value().equals("cluster/sealing-key"))
+                        .map(Event.StepActing::why)
+                        .findFirst());
         assertEquals(Outcome.READY, apply(platform()), this::failures);
-        assertTrue(events.stream().noneMatch(Event.StepActing.class::isInstance), "the kit brought back the key that everything was sealed with");
+        assertTrue(
+                events.stream().noneMatch(Event.StepActing.class::isInstance),
+                "the kit brought back the key that everything was sealed with");
     }
 }

@@ -33,17 +33,20 @@ class RepairCommandTest extends TypedCommands {
     @Test
     void whatDriftedIsToldAndMendedAndThenNothingHasDrifted() throws Exception {
         build(3, "control-plane");
-        shell("192.168.5.12").write(K3sPaths.CONFIG, "0600", Secret.of("# hearth-cluster: practice\nnode-name: \"node2\"\n"));
+        shell("192.168.5.12")
+                .write(K3sPaths.CONFIG, "0600", Secret.of("# hearth-cluster: practice\nnode-name: \"node2\"\n"));
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::all);
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
-        assertTrue(out.toString().contains("Repaired: node2/config (/etc/rancher/k3s/config.yaml differs: "), this::all);
+        assertTrue(
+                out.toString().contains("Repaired: node2/config (/etc/rancher/k3s/config.yaml differs: "), this::all);
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
         assertTrue(out.toString().contains("Nothing had drifted."), this::all);
     }
 
     @Test
     void theOnlyServerRestartsTooAndTheChangeSaysWhatThatMeansAndItsAgentFollows() throws Exception {
-        List<ClusterDraft.Node> nodes = new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
         for (String host : List.of("192.168.5.11", "192.168.5.14")) {
@@ -67,12 +70,18 @@ class RepairCommandTest extends TypedCommands {
     void mirrorsThatThePlanHasNoMoreGoFromFileAndServer() throws Exception {
         build(3, "control-plane");
         NodeShell shell = shell("192.168.5.12");
-        shell.write(K3sPaths.REGISTRIES, "0600", RegistriesFile.render(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000")))));
+        shell.write(
+                K3sPaths.REGISTRIES,
+                "0600",
+                RegistriesFile.render(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000")))));
         shell.restart(K3sPaths.SERVER_UNIT);
         bench.homelab().clock().sleep(Duration.ofSeconds(60));
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
         assertFalse(shell.read(K3sPaths.REGISTRIES).orElseThrow().contains("ghcr.io"));
-        assertTrue(out.toString().contains("Repaired: node2/reload (" + K3sPaths.REGISTRIES + " is newer than the process)"), this::all);
+        assertTrue(
+                out.toString()
+                        .contains("Repaired: node2/reload (" + K3sPaths.REGISTRIES + " is newer than the process)"),
+                this::all);
         assertEquals(ExitCodes.OK, run("apply", plan), this::all);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::all);
     }
@@ -85,7 +94,10 @@ class RepairCommandTest extends TypedCommands {
         run("status", plan);
         assertTrue(err.toString().contains("The certificates that k3s signed for itself have ended"), this::all);
         for (String command : List.of("upgrade", "snapshot take", "drill")) {
-            assertNotEquals(ExitCodes.OK, run(Stream.concat(Stream.of(command.split(" ")), Stream.of(plan, "--no-diagnosis")).toArray(String[]::new)));
+            assertNotEquals(
+                    ExitCodes.OK,
+                    run(Stream.concat(Stream.of(command.split(" ")), Stream.of(plan, "--no-diagnosis"))
+                            .toArray(String[]::new)));
             assertTrue(err.toString().contains("The certificates that k3s signed for itself have ended"), this::all);
         }
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
@@ -102,7 +114,10 @@ class RepairCommandTest extends TypedCommands {
         assertEquals(ExitCodes.OK, run("status", plan), this::all);
         bench.homelab().clock().sleep(Duration.ofDays(6));
         assertEquals(ExitCodes.DEGRADED, run("status", plan), this::all);
-        assertTrue(out.toString().contains("k3s's own certificates end on 2027-11-2") && out.toString().contains("Repair renews them."), this::all);
+        assertTrue(
+                out.toString().contains("k3s's own certificates end on 2027-11-2")
+                        && out.toString().contains("Repair renews them."),
+                this::all);
         run("status", plan, "--json");
         assertTrue(out.toString().contains("\"k3s-certificates-end\":\"2027-11-2"), this::all);
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
@@ -154,11 +169,17 @@ class RepairCommandTest extends TypedCommands {
         bench.homelab().reinstall("node2");
         bench.homelab().power("node2", true);
         until("192.168.5.12");
-        assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), "whatever it shows is not its key");
+        assertEquals(
+                ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), "whatever it shows is not its key");
         assertTrue(err.toString().contains("--host-key 192.168.5.12=SHA256:..."), this::all);
         assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", key(2)), this::all);
         assertTrue(out.toString().contains("Repaired: node2/replace (machine without data, Ready="), this::all);
-        assertEquals(3, api().nodes().stream().filter(NodeStatus::ready).filter(NodeStatus::etcdVoter).count());
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(NodeStatus::ready)
+                        .filter(NodeStatus::etcdVoter)
+                        .count());
         assertTrue(secret("node2.node-password.k3s"));
         assertEquals(ExitCodes.OK, run("apply", plan), this::all);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::all);
@@ -168,8 +189,10 @@ class RepairCommandTest extends TypedCommands {
     @Test
     void aServerWhoseDiskCameBackEmptyJoinsAnewAndItsVolumesAreNamed() throws Exception {
         build(3, "control-plane");
-        api().apply(Documents.manifest(Documents.parse("apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: pvc-1}\nspec: {capacity: {storage: 5Gi}, claimRef: {namespace: apps, name: data}, "
-                + "nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}]}}}\n").getFirst()));
+        api().apply(Documents.manifest(Documents.parse(
+                        "apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: pvc-1}\nspec: {capacity: {storage: 5Gi}, claimRef: {namespace: apps, name: data}, "
+                                + "nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}]}}}\n")
+                .getFirst()));
         bench.homelab().power("node2", false);
         bench.homelab().emptyDisk("node2");
         bench.homelab().power("node2", true);
@@ -179,12 +202,20 @@ class RepairCommandTest extends TypedCommands {
         assertTrue(out.toString().contains("for good: PersistentVolume apps/data 5Gi"), this::all);
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
         assertTrue(out.toString().contains("Repaired: node2/replace (machine without data, Ready="), this::all);
-        assertEquals(3, api().nodes().stream().filter(NodeStatus::ready).filter(NodeStatus::etcdVoter).count());
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(NodeStatus::ready)
+                        .filter(NodeStatus::etcdVoter)
+                        .count());
         assertEquals(ExitCodes.OK, run("apply", plan), this::all);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::all);
     }
 
-    /** This Hearth brings another minor than the cluster has: the new machine gets the cluster's. An older patch keeps nobody out. */
+    /**
+     * This Hearth brings another minor than the cluster has: the new machine gets the cluster's. An older patch keeps
+     * nobody out.
+     */
     @Test
     void aNewMachineJoinsWithTheMinorThatRuns() throws Exception {
         build(3, "control-plane");
@@ -195,7 +226,13 @@ class RepairCommandTest extends TypedCommands {
         until("192.168.5.12");
         bench.homelab().clock().sleep(Duration.ofSeconds(70));
         assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", key(2)), this::all);
-        assertEquals(3, api().nodes().stream().filter(NodeStatus::ready).filter(NodeStatus::etcdVoter).filter(node -> node.kubeletVersion().equals("v1.35.9+k3s1")).count());
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(NodeStatus::ready)
+                        .filter(NodeStatus::etcdVoter)
+                        .filter(node -> node.kubeletVersion().equals("v1.35.9+k3s1"))
+                        .count());
     }
 
     /** Where k3s is, as if the cluster had been built with it. */
@@ -212,7 +249,8 @@ class RepairCommandTest extends TypedCommands {
 
     @Test
     void anAgentsPlaceIsTakenToo() throws Exception {
-        List<ClusterDraft.Node> nodes = new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
         bench.homelab().power("node4", false);
@@ -225,7 +263,8 @@ class RepairCommandTest extends TypedCommands {
 
     @Test
     void anAgentWhoseNodeWasDeletedRegistersAgain() throws Exception {
-        List<ClusterDraft.Node> nodes = new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
         api().objects().delete(new dev.hearth.port.ObjectRef("v1", "Node", "", "node4"));
@@ -248,7 +287,10 @@ class RepairCommandTest extends TypedCommands {
     }
 
     private NodeShell shell(String host) throws Exception {
-        NodeSpec node = bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec().nodes().stream().filter(each -> each.access().host().equals(host)).findFirst().orElseThrow();
+        NodeSpec node = bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec().nodes().stream()
+                .filter(each -> each.access().host().equals(host))
+                .findFirst()
+                .orElseThrow();
         return new NodeShell(node.name(), bench.hosts().connect(node.access()));
     }
 }

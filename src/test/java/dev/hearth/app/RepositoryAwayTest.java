@@ -33,7 +33,9 @@ import org.junit.jupiter.api.Timeout;
 class RepositoryAwayTest extends TypedCommands {
     private ClusterDraft three() {
         ClusterDraft draft = bench.firstDraft();
-        return draft.withNodes(draft.nodes().subList(0, 3)).withPlatform(draft.platform().withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", "")));
+        return draft.withNodes(draft.nodes().subList(0, 3))
+                .withPlatform(draft.platform()
+                        .withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", "")));
     }
 
     private void build() throws Exception {
@@ -45,7 +47,10 @@ class RepositoryAwayTest extends TypedCommands {
     void aNodeIsAddedByACommand() throws Exception {
         build();
         bench.homelab().set(Fault.GIT_HOST_KEY_CHANGED, true);
-        assertEquals(ExitCodes.OK, run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"), this::all);
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
+                this::all);
         assertTrue(out.toString().contains("The node joins without the repository."), this::all);
         assertEquals(List.of("node1", "node2", "node3", "node4"), members());
         bench.homelab().set(Fault.GIT_HOST_KEY_CHANGED, false);
@@ -56,22 +61,51 @@ class RepositoryAwayTest extends TypedCommands {
     @Test
     void aHostThatIsSilentIsFoundBefore() throws Exception {
         build();
-        GitRemotes silent = new ShutRemotes(bench.git(), Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of("host", "git.example.com")).retry(Retry.SOON));
-        Workbench away = (Workbench) Proxy.newProxyInstance(Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class},
-                (proxy, method, arguments) -> method.getName().equals("git") ? silent : method.invoke(bench, arguments));
+        GitRemotes silent = new ShutRemotes(
+                bench.git(),
+                Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of("host", "git.example.com"))
+                        .retry(Retry.SOON));
+        Workbench away = (Workbench) Proxy.newProxyInstance(
+                Workbench.class.getClassLoader(),
+                new Class<?>[] {Workbench.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("git") ? silent : method.invoke(bench, arguments));
         ClusterDraft.Node node4 = new ClusterDraft.Node("node4", "192.168.5.14", "", "", "", ClusterDraft.Ssh.empty());
-        ClusterSpec grown = Objects.requireNonNull(bench.check(three().withNodes(Stream.concat(three().nodes().stream(), Stream.of(node4)).toList())).spec());
-        bench.hosts().pin(grown.nodes().getLast().access(), bench.hosts().hostKey(grown.nodes().getLast().access()));
-        Workbench.Prepared prepared = new RecipeOperations(new Recipes(away, bench.hosts(), bench.homelab().apis(), KnownSums.inMemory())).grow(grown);
+        ClusterSpec grown = Objects.requireNonNull(
+                bench.check(three().withNodes(Stream.concat(three().nodes().stream(), Stream.of(node4))
+                                .toList()))
+                        .spec());
+        bench.hosts()
+                .pin(
+                        grown.nodes().getLast().access(),
+                        bench.hosts().hostKey(grown.nodes().getLast().access()));
+        Workbench.Prepared prepared = new RecipeOperations(
+                        new Recipes(away, bench.hosts(), bench.homelab().apis(), KnownSums.inMemory()))
+                .grow(grown);
         Map<StepId, Problem> failed = new ConcurrentHashMap<>();
-        assertEquals(Event.Outcome.FAILED, bench.start(prepared, Event.Mode.DRY_RUN, entry -> {
-            if (entry.event() instanceof Event.StepFailed failure) {
-                failed.put(failure.step(), failure.problem());
-            }
-        }, line -> {}).await());
+        assertEquals(
+                Event.Outcome.FAILED,
+                bench.start(
+                                prepared,
+                                Event.Mode.DRY_RUN,
+                                entry -> {
+                                    if (entry.event() instanceof Event.StepFailed failure) {
+                                        failed.put(failure.step(), failure.problem());
+                                    }
+                                },
+                                line -> {})
+                        .await());
         Postponed later = Postponed.of(failed, prepared.plan());
         assertEquals(failed.keySet(), later.steps());
-        assertTrue(prepared.without(later.steps()).plan().ordinal(PlatformIds.REPOSITORY).isEmpty());
-        assertTrue(prepared.without(later.steps()).plan().ordinal(PlatformIds.RECOVERY_KIT_COMPLETE).isPresent(), failed::toString);
+        assertTrue(prepared.without(later.steps())
+                .plan()
+                .ordinal(PlatformIds.REPOSITORY)
+                .isEmpty());
+        assertTrue(
+                prepared.without(later.steps())
+                        .plan()
+                        .ordinal(PlatformIds.RECOVERY_KIT_COMPLETE)
+                        .isPresent(),
+                failed::toString);
     }
 }

@@ -24,15 +24,19 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class RunLocksTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     @Test
     void aRunOfThisProcessThatLivesIsNoOrphan() throws Exception {
         ShellHosts hosts = new ShellHosts(folder);
         RunLocks here = new RunLocks(folder.resolve("config"));
-        try (ClusterLock first = here.lock(spec(), hosts); ClusterLock second = here.lock(spec(), hosts)) {
+        try (ClusterLock first = here.lock(spec(), hosts);
+                ClusterLock second = here.lock(spec(), hosts)) {
             first.hold();
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertThrows(ProblemException.class, second::hold).problem().code());
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertThrows(ProblemException.class, second::hold).problem().code());
         }
     }
 
@@ -76,7 +80,8 @@ class RunLocksTest {
     void whatARunThatHasEndedCouldNotFreeIsAnOrphan() throws Exception {
         ShellHosts hosts = new ShellHosts(folder);
         RunLocks here = new RunLocks(folder.resolve("config"));
-        try (ClusterLock first = here.lock(spec(), hosts); ClusterLock second = here.lock(spec(), hosts)) {
+        try (ClusterLock first = here.lock(spec(), hosts);
+                ClusterLock second = here.lock(spec(), hosts)) {
             first.hold();
             Path lock = hosts.lock("192.168.5.11");
             String left = Files.readString(lock);
@@ -91,7 +96,8 @@ class RunLocksTest {
     void aProcessThatIsGoneLeavesOrphans() throws Exception {
         ShellHosts hosts = new ShellHosts(folder);
         RunLocks here = new RunLocks(folder.resolve("config"));
-        try (ClusterLock first = here.lock(spec(), hosts); ClusterLock second = here.lock(spec(), hosts)) {
+        try (ClusterLock first = here.lock(spec(), hosts);
+                ClusterLock second = here.lock(spec(), hosts)) {
             first.hold();
             orphan(hosts.lock("192.168.5.11"));
             second.hold();
@@ -103,11 +109,19 @@ class RunLocksTest {
         ShellHosts hosts = new ShellHosts(folder);
         RunLocks here = new RunLocks(folder.resolve("config"));
         Process later = new ProcessBuilder("sleep", "60").start();
-        try (ClusterLock first = here.lock(spec(), hosts); ClusterLock second = here.lock(spec(), hosts); ClusterLock third = here.lock(spec(), hosts)) {
+        try (ClusterLock first = here.lock(spec(), hosts);
+                ClusterLock second = here.lock(spec(), hosts);
+                ClusterLock third = here.lock(spec(), hosts)) {
             first.hold();
             Path lock = hosts.lock("192.168.5.11");
-            Files.writeString(lock, Files.readString(lock).replaceAll("process=\\d+", "process=" + later.pid()).replaceAll("since=.*", "since=" + Instant.EPOCH));
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertThrows(ProblemException.class, second::hold).problem().code());
+            Files.writeString(
+                    lock,
+                    Files.readString(lock)
+                            .replaceAll("process=\\d+", "process=" + later.pid())
+                            .replaceAll("since=.*", "since=" + Instant.EPOCH));
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertThrows(ProblemException.class, second::hold).problem().code());
             Files.setLastModifiedTime(lock, FileTime.from(Instant.now().minusSeconds(300)));
             third.hold();
         } finally {
@@ -118,9 +132,12 @@ class RunLocksTest {
     @Test
     void theSameProcessNumberOnAnotherComputerIsNone() throws Exception {
         ShellHosts hosts = new ShellHosts(folder);
-        try (ClusterLock first = new RunLocks(folder.resolve("one")).lock(spec(), hosts); ClusterLock second = new RunLocks(folder.resolve("two")).lock(spec(), hosts)) {
+        try (ClusterLock first = new RunLocks(folder.resolve("one")).lock(spec(), hosts);
+                ClusterLock second = new RunLocks(folder.resolve("two")).lock(spec(), hosts)) {
             first.hold();
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertThrows(ProblemException.class, second::hold).problem().code());
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertThrows(ProblemException.class, second::hold).problem().code());
         }
     }
 
@@ -128,12 +145,15 @@ class RunLocksTest {
     void settingsThatWereCopiedMakeNoOrphanOfTheOtherComputersRun() throws Exception {
         ShellHosts hosts = new ShellHosts(folder);
         RunLocks here = new RunLocks(folder.resolve("config"));
-        try (ClusterLock first = here.lock(spec(), hosts); ClusterLock second = here.lock(spec(), hosts)) {
+        try (ClusterLock first = here.lock(spec(), hosts);
+                ClusterLock second = here.lock(spec(), hosts)) {
             first.hold();
             Path lock = hosts.lock("192.168.5.11");
             orphan(lock);
             Files.writeString(lock, Files.readString(lock).replaceAll("owner=.*", "owner=ann@laptop"));
-            assertEquals(ProblemCode.CLUSTER_BUSY, assertThrows(ProblemException.class, second::hold).problem().code());
+            assertEquals(
+                    ProblemCode.CLUSTER_BUSY,
+                    assertThrows(ProblemException.class, second::hold).problem().code());
         }
     }
 
@@ -145,10 +165,22 @@ class RunLocksTest {
     }
 
     private static ClusterSpec spec() {
-        ClusterDraft draft = ClusterDraft.empty().withName("home")
-                .withNodes(java.util.List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "", "192.168.5.200", "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
+        ClusterDraft draft = ClusterDraft.empty()
+                .withName("home")
+                .withNodes(java.util.List.of(
+                        new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
                 .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
-        return Objects.requireNonNull(ClusterDrafts.check(draft).spec(), () -> ClusterDrafts.check(draft).problems().toString());
+        return Objects.requireNonNull(
+                ClusterDrafts.check(draft).spec(),
+                () -> ClusterDrafts.check(draft).problems().toString());
     }
 }

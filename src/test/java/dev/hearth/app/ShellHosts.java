@@ -32,6 +32,7 @@ final class ShellHosts implements RemoteHosts {
     final Map<String, Integer> restarts = new ConcurrentHashMap<>();
     /** Told before a command runs. */
     Consumer<RemoteCommand> heard = command -> {};
+
     private final Path folder;
 
     ShellHosts(Path folder) {
@@ -51,7 +52,9 @@ final class ShellHosts implements RemoteHosts {
     @Override
     public RemoteHost connect(SshAccess access) throws ProblemException {
         if (off.contains(access.host())) {
-            throw Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", access.host(), "port", "22")).retry(Retry.SOON).asException();
+            throw Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", access.host(), "port", "22"))
+                    .retry(Retry.SOON)
+                    .asException();
         }
         return new Machine(access);
     }
@@ -93,7 +96,9 @@ final class ShellHosts implements RemoteHosts {
             if (command.name().equals("boot-id")) {
                 return new CommandResult(0, "start-" + restarts.getOrDefault(access.host(), 0) + "\n", "");
             }
-            List<String> words = command.words().stream().map(word -> word.equals(RunLock.PATH) ? lock(access.host()).toString() : word).toList();
+            List<String> words = command.words().stream()
+                    .map(word -> word.equals(RunLock.PATH) ? lock(access.host()).toString() : word)
+                    .toList();
             try {
                 Process process = new ProcessBuilder(words).start();
                 try (OutputStream input = process.getOutputStream()) {

@@ -40,10 +40,17 @@ class SnapshotCommandTest extends TypedCommands {
         assertTrue(out.toString().contains("No snapshot"), this::all);
         assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::all);
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::all);
-        assertTrue(out.toString().lines().anyMatch(line -> line.matches("hearth-\\d{8}-\\d{6}-node1-\\d+ +node1 +6\\.4 MB .* Hearth")), this::all);
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .anyMatch(line -> line.matches("hearth-\\d{8}-\\d{6}-node1-\\d+ +node1 +6\\.4 MB .* Hearth")),
+                this::all);
         bench.homelab().power("node3", false);
         assertEquals(ExitCodes.FAILED, run("snapshot", "list", plan, "--json"), this::all);
-        assertTrue(out.toString().matches("(?s)\\{\"at\":\"[^\"]+\",\"event\":\"snapshot\",\"node\":\"node1\".*") && err.toString().contains("192.168.5.13"), this::all);
+        assertTrue(
+                out.toString().matches("(?s)\\{\"at\":\"[^\"]+\",\"event\":\"snapshot\",\"node\":\"node1\".*")
+                        && err.toString().contains("192.168.5.13"),
+                this::all);
     }
 
     @Test
@@ -53,7 +60,10 @@ class SnapshotCommandTest extends TypedCommands {
         drill();
         assertTrue(marked());
         assertEquals(ExitCodes.FINDINGS, run("snapshot", "restore", plan, name), this::all);
-        assertEquals(ExitCodes.FINDINGS, run("snapshot", "restore", plan, "none-of-that-name", "--confirm", "practice"), this::all);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("snapshot", "restore", plan, "none-of-that-name", "--confirm", "practice"),
+                this::all);
         assertTrue(err.toString().contains(name), "those that there are");
         assertEquals(ExitCodes.CHANGES, run("snapshot", "restore", plan, name, "--dry-run"), this::all);
         assertTrue(marked(), "nothing was changed");
@@ -66,7 +76,16 @@ class SnapshotCommandTest extends TypedCommands {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"node2/stop", "cluster/reset", "node2/clear", "cluster/restored-server", "node2/rejoin", "node3/rejoin", "cluster/forget-restore"})
+    @ValueSource(
+            strings = {
+                "node2/stop",
+                "cluster/reset",
+                "node2/clear",
+                "cluster/restored-server",
+                "node2/rejoin",
+                "node3/rejoin",
+                "cluster/forget-restore"
+            })
     void cutShortAnywhereTheSameCommandGoesOnAndNothingElseStartsAServer(String step) throws Exception {
         build(3, "control-plane");
         String name = taken();
@@ -95,7 +114,10 @@ class SnapshotCommandTest extends TypedCommands {
         whole();
     }
 
-    /** The source has no mark any more, and the others have: the advice to go back once more would begin a second cluster. */
+    /**
+     * The source has no mark any more, and the others have: the advice to go back once more would begin a second
+     * cluster.
+     */
     @Test
     void cutShortWhileItTakesItsMarksAwayItHasEnded() throws Exception {
         build(3, "control-plane");
@@ -114,9 +136,18 @@ class SnapshotCommandTest extends TypedCommands {
     }
 
     private void cutShortAmongMarks(String name) throws Exception {
-        var recipes = new Recipes(bench, new CutHosts(bench.hosts(), "forget-restore"), bench.homelab().apis(), dev.hearth.port.KnownSums.inMemory());
-        assertEquals(Event.Outcome.FAILED, start(new RecipeOperations(recipes).restore(spec(), name), entry -> {}).await());
-        assertTrue(shell(0).read(K3sPaths.RESTORE).isEmpty() && shell(1).read(K3sPaths.RESTORE).isPresent() && shell(2).read(K3sPaths.RESTORE).isPresent());
+        var recipes = new Recipes(
+                bench,
+                new CutHosts(bench.hosts(), "forget-restore"),
+                bench.homelab().apis(),
+                dev.hearth.port.KnownSums.inMemory());
+        assertEquals(
+                Event.Outcome.FAILED,
+                start(new RecipeOperations(recipes).restore(spec(), name), entry -> {})
+                        .await());
+        assertTrue(shell(0).read(K3sPaths.RESTORE).isEmpty()
+                && shell(1).read(K3sPaths.RESTORE).isPresent()
+                && shell(2).read(K3sPaths.RESTORE).isPresent());
     }
 
     @Test
@@ -172,7 +203,8 @@ class SnapshotCommandTest extends TypedCommands {
     void aServerThatHasLeftSinceTheSnapshotIsTakenOutOfTheRestoredCluster() throws Exception {
         build(3, "control-plane");
         String name = taken();
-        assertEquals(ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::all);
+        assertEquals(
+                ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::all);
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::all);
         assertTrue(out.toString().contains("Remove Node node3 (cluster)"), this::all);
         assertEquals(List.of("node1", "node2"), members());
@@ -197,9 +229,13 @@ class SnapshotCommandTest extends TypedCommands {
         build(3, "control-plane");
         String name = taken();
         renew("node1", "192.168.5.11");
-        assertEquals(ExitCodes.FINDINGS, run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"), this::all);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"),
+                this::all);
         assertTrue(all().contains("snapshot-not-found"), this::all);
-        assertTrue(shell(1).unit(K3sPaths.SERVER_UNIT).running() && shell(2).unit(K3sPaths.SERVER_UNIT).running());
+        assertTrue(shell(1).unit(K3sPaths.SERVER_UNIT).running()
+                && shell(2).unit(K3sPaths.SERVER_UNIT).running());
     }
 
     @Test
@@ -208,7 +244,10 @@ class SnapshotCommandTest extends TypedCommands {
         String name = taken();
         bench.homelab().power("node2", false);
         bench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
-        assertEquals(ExitCodes.FINDINGS, run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"), this::all);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"),
+                this::all);
         assertTrue(all().contains("snapshot-servers-away"), this::all);
         assertTrue(shell(0).unit(K3sPaths.SERVER_UNIT).started(), "nothing was stopped");
         var draft = bench.planFiles().read(Path.of(plan)).draft();
@@ -232,7 +271,9 @@ class SnapshotCommandTest extends TypedCommands {
 
     private void refusedForOthers(String name) {
         assertEquals(ExitCodes.FINDINGS, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::all);
-        assertTrue(err.toString().contains("In the cluster: node2 192.168.5.12, node3 192.168.5.13. In the plan: node1."), this::all);
+        assertTrue(
+                err.toString().contains("In the cluster: node2 192.168.5.12, node3 192.168.5.13. In the plan: node1."),
+                this::all);
     }
 
     @Test
@@ -246,7 +287,9 @@ class SnapshotCommandTest extends TypedCommands {
         var draft = bench.planFiles().read(Path.of(plan)).draft();
         bench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::all);
-        assertTrue(out.toString().lines().anyMatch(line -> line.matches("now@node1 +node1 .* what it has now")), this::all);
+        assertTrue(
+                out.toString().lines().anyMatch(line -> line.matches("now@node1 +node1 .* what it has now")),
+                this::all);
         cutShort("cluster/restored-server", "now@node1");
         cutShort("cluster/forget-restore", "now@node1");
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::all);
@@ -261,7 +304,19 @@ class SnapshotCommandTest extends TypedCommands {
     void anAgentThatTheSnapshotDoesNotKnowComesBackAndOneThatIsOffHoldsNoServerUp() throws Exception {
         build(1, "control-plane");
         String name = taken();
-        assertEquals(ExitCodes.OK, run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--role", "agent", "--accept-new-host-keys"), this::all);
+        assertEquals(
+                ExitCodes.OK,
+                run(
+                        "add-node",
+                        plan,
+                        "--name",
+                        "node4",
+                        "--host",
+                        "192.168.5.14",
+                        "--role",
+                        "agent",
+                        "--accept-new-host-keys"),
+                this::all);
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::all);
         assertEquals(List.of("node1", "node4"), members());
         bench.homelab().power("node4", false);
@@ -291,7 +346,9 @@ class SnapshotCommandTest extends TypedCommands {
         String name = takenOnNode2();
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::all);
         String config = shell(0).read(K3sPaths.CONFIG).orElseThrow();
-        assertTrue(config.contains("server: \"https://192.168.5.200:6443\"") && !config.contains("cluster-init"), "the first server would begin another cluster");
+        assertTrue(
+                config.contains("server: \"https://192.168.5.200:6443\"") && !config.contains("cluster-init"),
+                "the first server would begin another cluster");
         whole();
     }
 
@@ -307,18 +364,25 @@ class SnapshotCommandTest extends TypedCommands {
     }
 
     private RunHandle start(Workbench.Prepared restore, java.util.function.Consumer<Entry> heard) {
-        return new Engine(bench.homelab().clock(), Limits.usual()).start(restore.plan(), Event.Mode.APPLY, new MemoryJournal(), heard::accept, line -> {});
+        return new Engine(bench.homelab().clock(), Limits.usual())
+                .start(restore.plan(), Event.Mode.APPLY, new MemoryJournal(), heard::accept, line -> {});
     }
 
     private static void stopAt(String step, Entry entry, CompletableFuture<RunHandle> handle) {
-        if (entry.event() instanceof Event.StepActing acting && acting.step().value().equals(step)) {
+        if (entry.event() instanceof Event.StepActing acting
+                && acting.step().value().equals(step)) {
             handle.thenAccept(run -> run.cancel(Event.Cancel.NOW));
         }
     }
 
     private void whole() throws Exception {
         assertFalse(marked(), "what came after the snapshot is gone");
-        assertEquals(3, api().nodes().stream().filter(NodeStatus::ready).filter(NodeStatus::etcdVoter).count());
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(NodeStatus::ready)
+                        .filter(NodeStatus::etcdVoter)
+                        .count());
         for (int i = 0; i < 3; i++) {
             assertTrue(shell(i).read(K3sPaths.RESTORE).isEmpty());
             assertTrue(shell(i).unit(K3sPaths.SERVER_UNIT).enabled());
@@ -333,7 +397,11 @@ class SnapshotCommandTest extends TypedCommands {
         bench.homelab().reinstall(node);
         bench.homelab().power(node, true);
         until(address);
-        SshAccess access = spec().nodes().stream().filter(each -> each.name().equals(node)).findFirst().orElseThrow().access();
+        SshAccess access = spec().nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .findFirst()
+                .orElseThrow()
+                .access();
         bench.hosts().pin(access, bench.hosts().hostKey(access));
     }
 
@@ -344,7 +412,11 @@ class SnapshotCommandTest extends TypedCommands {
 
     private String another(String name) throws Exception {
         run("snapshot", "take", plan);
-        return bench.operations().snapshots(spec()).all().stream().map(Snapshot::name).filter(each -> !each.equals(name)).findFirst().orElseThrow();
+        return bench.operations().snapshots(spec()).all().stream()
+                .map(Snapshot::name)
+                .filter(each -> !each.equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** A restore whose server is at it. */
@@ -358,13 +430,19 @@ class SnapshotCommandTest extends TypedCommands {
 
     private String takenOnNode2() throws Exception {
         bench.homelab().power("node1", false);
-        while (bench.network().api(dev.hearth.domain.net.Ipv4.of("192.168.5.200"), java.time.Duration.ofSeconds(1)).isEmpty()) {
+        while (bench.network()
+                .api(dev.hearth.domain.net.Ipv4.of("192.168.5.200"), java.time.Duration.ofSeconds(1))
+                .isEmpty()) {
             bench.homelab().clock().sleep(java.time.Duration.ofSeconds(1));
         }
         run("snapshot", "take", plan);
         bench.homelab().power("node1", true);
         until("192.168.5.11");
-        return bench.operations().snapshots(spec()).all().stream().filter(each -> each.node().equals("node2")).findFirst().orElseThrow().name();
+        return bench.operations().snapshots(spec()).all().stream()
+                .filter(each -> each.node().equals("node2"))
+                .findFirst()
+                .orElseThrow()
+                .name();
     }
 
     /** It leaves something in the cluster. */
@@ -373,7 +451,11 @@ class SnapshotCommandTest extends TypedCommands {
     }
 
     private boolean marked() throws Exception {
-        return api().objects().get(DAEMON_SET).orElseThrow().texts("metadata", "annotations").containsKey("hearth.dev/drill");
+        return api().objects()
+                .get(DAEMON_SET)
+                .orElseThrow()
+                .texts("metadata", "annotations")
+                .containsKey("hearth.dev/drill");
     }
 
     private ClusterSpec spec() throws Exception {
@@ -382,6 +464,8 @@ class SnapshotCommandTest extends TypedCommands {
 
     private NodeShell shell(int server) throws Exception {
         List<dev.hearth.domain.cluster.NodeSpec> servers = spec().servers();
-        return new NodeShell(servers.get(server).name(), bench.hosts().connect(servers.get(server).access()));
+        return new NodeShell(
+                servers.get(server).name(),
+                bench.hosts().connect(servers.get(server).access()));
     }
 }

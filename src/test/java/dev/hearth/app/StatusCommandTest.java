@@ -27,14 +27,21 @@ class StatusCommandTest extends TypedCommands {
         bench.homelab().power("node3", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--json"), this::all);
         assertTrue(out.toString().contains("\"level\":\"degraded\""), this::all);
-        assertEquals(Health.Level.DEGRADED, bench.clusters().list().getFirst().looked().orElseThrow().level(), "the window's list says so, too");
+        assertEquals(
+                Health.Level.DEGRADED,
+                bench.clusters().list().getFirst().looked().orElseThrow().level(),
+                "the window's list says so, too");
         bench.homelab().power("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan), this::all);
         assertEquals("", err.toString());
         assertTrue(out.toString().contains("Off, or not reachable: node2, node3."), this::all);
         bench.homelab().power("node1", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan, "--json"), this::all);
-        assertTrue(out.toString().contains("\"api\":false,\"pages\":false,\"servers\":3,\"voting\":0,\"may-fail\":0,\"away\":[\"node1\",\"node2\",\"node3\"]"), this::all);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "\"api\":false,\"pages\":false,\"servers\":3,\"voting\":0,\"may-fail\":0,\"away\":[\"node1\",\"node2\",\"node3\"]"),
+                this::all);
     }
 
     @Test
@@ -42,7 +49,13 @@ class StatusCommandTest extends TypedCommands {
         build(3, "control-plane");
         Secret own = bench.kubeconfigs().load(bench.kubeconfig("practice"));
         bench.kubeconfigs().delete(bench.kubeconfig("practice"));
-        bench.kubeconfigs().merge(bench.kubeconfig("practice"), "practice", Secret.of(own.revealText().replaceAll("certificate-authority-data: \\S+", "certificate-authority-data: b3RoZXI=")));
+        bench.kubeconfigs()
+                .merge(
+                        bench.kubeconfig("practice"),
+                        "practice",
+                        Secret.of(own.revealText()
+                                .replaceAll(
+                                        "certificate-authority-data: \\S+", "certificate-authority-data: b3RoZXI=")));
         assertEquals(ExitCodes.FINDINGS, run("status", plan), this::all);
         assertEquals("", out.toString());
         assertTrue(err.toString().contains("certificate"), this::all);

@@ -23,7 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Two Hearths and three servers; the scripts run in this machine's shell. */
 abstract class TwoHearths {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     ShellHosts hosts;
     /** By the computers at which the Hearths run. */
     volatile Instant now = Instant.parse("2026-11-22T20:00:00Z");
@@ -39,12 +41,15 @@ abstract class TwoHearths {
 
     List<Boolean> locked() {
         assertFalse(Files.exists(folder.resolve("run")));
-        return servers().stream().map(server -> Files.exists(hosts.lock(server.name()))).toList();
+        return servers().stream()
+                .map(server -> Files.exists(hosts.lock(server.name())))
+                .toList();
     }
 
     void silentFor(int seconds) throws Exception {
         for (NodeSpec server : servers()) {
-            Files.setLastModifiedTime(hosts.lock(server.name()), FileTime.from(Instant.now().minusSeconds(seconds)));
+            Files.setLastModifiedTime(
+                    hosts.lock(server.name()), FileTime.from(Instant.now().minusSeconds(seconds)));
         }
     }
 
@@ -57,7 +62,13 @@ abstract class TwoHearths {
     }
 
     static List<NodeSpec> servers() {
-        return IntStream.rangeClosed(1, 3).mapToObj(i -> new NodeSpec("node" + i, Role.SERVER,
-                new SshAccess("node" + i, 22, "homelab", new SshAccess.Login.Agent(), null, null), Ipv4.parse("192.168.5.1" + i).orElseThrow(), null)).toList();
+        return IntStream.rangeClosed(1, 3)
+                .mapToObj(i -> new NodeSpec(
+                        "node" + i,
+                        Role.SERVER,
+                        new SshAccess("node" + i, 22, "homelab", new SshAccess.Login.Agent(), null, null),
+                        Ipv4.parse("192.168.5.1" + i).orElseThrow(),
+                        null))
+                .toList();
     }
 }

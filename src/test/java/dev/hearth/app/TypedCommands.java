@@ -9,7 +9,6 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.net.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.exec.Baton;
 import dev.hearth.engine.exec.Engine;
 import dev.hearth.engine.exec.MemoryJournal;
@@ -53,6 +52,7 @@ abstract class TypedCommands {
     Beginning atStart = () -> {};
     /** What a run waits for before it changes anything. */
     Optional<Baton> baton = Optional.empty();
+
     private final HearthCommand commands = commands();
 
     @FunctionalInterface
@@ -84,18 +84,23 @@ abstract class TypedCommands {
 
     void build(List<ClusterDraft.Node> nodes, String scope) throws Exception {
         ClusterDraft draft = bench.firstDraft();
-        bench.planFiles().write(draft.withNodes(nodes).withPlatform(draft.platform().withScope(scope)), Path.of(plan));
+        bench.planFiles()
+                .write(draft.withNodes(nodes).withPlatform(draft.platform().withScope(scope)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::all);
     }
 
     /** @param number from 1 */
     NodeSpec node(int number) throws Exception {
-        return bench.check(bench.planFiles().read(Path.of(plan)).draft()).spec().nodes().get(number - 1);
+        return bench.check(bench.planFiles().read(Path.of(plan)).draft())
+                .spec()
+                .nodes()
+                .get(number - 1);
     }
 
     /** What the machine itself prints, as {@code --host-key} takes it. */
     String key(int number) throws Exception {
-        return node(number).name() + "=" + bench.hosts().hostKey(node(number).access()).fingerprint();
+        return node(number).name() + "="
+                + bench.hosts().hostKey(node(number).access()).fingerprint();
     }
 
     void until(String address) throws Exception {
@@ -110,7 +115,9 @@ abstract class TypedCommands {
 
     /** Through the VIP, when it has moved. */
     List<String> members() throws Exception {
-        while (bench.network().api(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1)).isEmpty()) {
+        while (bench.network()
+                .api(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1))
+                .isEmpty()) {
             bench.homelab().clock().sleep(Duration.ofSeconds(1));
         }
         return api().nodes().stream().map(NodeStatus::name).sorted().toList();
@@ -121,12 +128,20 @@ abstract class TypedCommands {
     }
 
     boolean secret(String name) throws Exception {
-        return api().objects().get(new ObjectRef("v1", "Secret", "kube-system", name)).isPresent();
+        return api().objects()
+                .get(new ObjectRef("v1", "Secret", "kube-system", name))
+                .isPresent();
     }
 
     String leftovers(String host) throws Exception {
-        var access = bench.check(bench.firstDraft()).spec().nodes().stream().filter(node -> node.access().host().equals(host)).findFirst().orElseThrow().access();
-        return String.join(", ", new dev.hearth.node.NodeShell(host, bench.hosts().connect(access)).leftovers(Ipv4.of("192.168.5.200")));
+        var access = bench.check(bench.firstDraft()).spec().nodes().stream()
+                .filter(node -> node.access().host().equals(host))
+                .findFirst()
+                .orElseThrow()
+                .access();
+        return String.join(
+                ", ",
+                new dev.hearth.node.NodeShell(host, bench.hosts().connect(access)).leftovers(Ipv4.of("192.168.5.200")));
     }
 
     String all() {
@@ -142,27 +157,36 @@ abstract class TypedCommands {
     int runWithoutSecrets(String... words) {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
-        return commands.line(words).setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true)).execute(words);
+        return commands.line(words)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(words);
     }
 
     private HearthCommand commands() {
         // A command closes its workbench; here the homelab has to outlive several commands.
-        Workbench shared = (Workbench) Proxy.newProxyInstance(Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) -> {
-            if (method.getName().equals("start")) {
-                atStart.run();
-                if (baton.isPresent() && arguments[1] == Event.Mode.APPLY) {
-                    @SuppressWarnings("unchecked")
-                    Consumer<Entry> listener = (Consumer<Entry>) arguments[2];
-                    return new PlainRun(new Engine(bench.homelab().clock(), Limits.usual(), baton.get())
-                            .start(((Workbench.Prepared) arguments[0]).plan(), Event.Mode.APPLY, new MemoryJournal(), listener, line -> {}));
-                }
-            }
-            try {
-                return method.getName().equals("close") ? null : method.invoke(bench, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
-        });
+        Workbench shared = (Workbench) Proxy.newProxyInstance(
+                Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("start")) {
+                        atStart.run();
+                        if (baton.isPresent() && arguments[1] == Event.Mode.APPLY) {
+                            @SuppressWarnings("unchecked")
+                            Consumer<Entry> listener = (Consumer<Entry>) arguments[2];
+                            return new PlainRun(new Engine(bench.homelab().clock(), Limits.usual(), baton.get())
+                                    .start(
+                                            ((Workbench.Prepared) arguments[0]).plan(),
+                                            Event.Mode.APPLY,
+                                            new MemoryJournal(),
+                                            listener,
+                                            line -> {}));
+                        }
+                    }
+                    try {
+                        return method.getName().equals("close") ? null : method.invoke(bench, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
         return new HearthCommand(() -> shared, () -> shared, practice -> 0);
     }
 }

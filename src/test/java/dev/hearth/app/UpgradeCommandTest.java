@@ -44,10 +44,21 @@ class UpgradeCommandTest extends TypedCommands {
 
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::all);
         assertEquals(Set.of(planned), versions());
-        List<String> done = out.toString().lines().filter(line -> line.matches(".* node\\d/upgrade +Done .*")).map(line -> line.replaceAll(".* (node\\d)/upgrade.*", "$1")).toList();
+        List<String> done = out.toString()
+                .lines()
+                .filter(line -> line.matches(".* node\\d/upgrade +Done .*"))
+                .map(line -> line.replaceAll(".* (node\\d)/upgrade.*", "$1"))
+                .toList();
         assertEquals(List.of("node1", "node2", "node3", "node4"), done, this::all);
         assertTrue(out.toString().indexOf("cluster/snapshot") < out.toString().indexOf("node1/upgrade"), this::all);
-        assertTrue(bench.operations().snapshots(spec()).all().getFirst().name().startsWith("hearth-before-" + planned.replace('+', '-')), this::all);
+        assertTrue(
+                bench.operations()
+                        .snapshots(spec())
+                        .all()
+                        .getFirst()
+                        .name()
+                        .startsWith("hearth-before-" + planned.replace('+', '-')),
+                this::all);
 
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::all);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::all);
@@ -59,7 +70,11 @@ class UpgradeCommandTest extends TypedCommands {
     void aNewerHearthChangesNothingUntilItIsAskedTo() throws Exception {
         build(1, "control-plane");
         Releases old = bench.artifacts("practice").releases(Sources.upstream());
-        bench.homelab().bring(new Releases(old.k3s(), new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")), old.others()));
+        bench.homelab()
+                .bring(new Releases(
+                        old.k3s(),
+                        new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
+                        old.others()));
         assertEquals(ExitCodes.OK, run("status", plan), this::all);
         assertTrue(out.toString().contains("Newer versions come with this Hearth: kube-vip v99.0.0."), this::all);
         assertEquals(ExitCodes.OK, run("repair", plan), this::all);
@@ -82,7 +97,11 @@ class UpgradeCommandTest extends TypedCommands {
     void aClusterThatBeginsAnewBeginsWithWhatThisHearthBrings() throws Exception {
         build(1, "control-plane");
         Releases old = bench.artifacts("practice").releases(Sources.upstream());
-        bench.homelab().bring(new Releases(old.k3s(), new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")), old.others()));
+        bench.homelab()
+                .bring(new Releases(
+                        old.k3s(),
+                        new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
+                        old.others()));
         bench.homelab().power("node1", false);
         assertEquals(old, bench.prepare(spec()).releases(), "who is away may have it");
         bench.homelab().reinstall("node1");
@@ -91,8 +110,18 @@ class UpgradeCommandTest extends TypedCommands {
         bench.hosts().pin(node(1).access(), bench.hosts().hostKey(node(1).access()));
         assertTrue(bench.operations().script(spec()).contains("kube-vip v99.0.0"), "the script builds the same");
         assertEquals(ExitCodes.OK, run("apply", plan), this::all);
-        assertEquals("v99.0.0", bench.artifacts("practice").releases(Sources.upstream()).kubeVip().version());
-        assertTrue(api().objects().get(new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds")).orElseThrow().content().toString().contains(":v99.0.0"));
+        assertEquals(
+                "v99.0.0",
+                bench.artifacts("practice")
+                        .releases(Sources.upstream())
+                        .kubeVip()
+                        .version());
+        assertTrue(api().objects()
+                .get(new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds"))
+                .orElseThrow()
+                .content()
+                .toString()
+                .contains(":v99.0.0"));
     }
 
     /** It would be refused for good otherwise, with all that comes beside k3s. */
@@ -106,7 +135,11 @@ class UpgradeCommandTest extends TypedCommands {
         assertFalse(out.toString().contains("Newer versions"), this::all);
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::all);
 
-        bench.homelab().bring(new Releases(old.k3s().at("v1.99.0+k3s1").orElseThrow(), new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")), old.others()));
+        bench.homelab()
+                .bring(new Releases(
+                        old.k3s().at("v1.99.0+k3s1").orElseThrow(),
+                        new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
+                        old.others()));
         assertEquals(ExitCodes.OK, run("status", plan), this::all);
         assertTrue(out.toString().contains("Newer versions come with this Hearth: kube-vip v99.0.0."), this::all);
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::all);
@@ -129,21 +162,28 @@ class UpgradeCommandTest extends TypedCommands {
         all("v1.36.1+k3s1");
         bench.homelab().power("node3", false);
         assertFalse(run("upgrade", plan) == ExitCodes.OK, this::all);
-        assertFalse(out.toString().lines().anyMatch(line -> line.matches(".*/upgrade .*(Upload|Restart) .*")), this::all);
+        assertFalse(
+                out.toString().lines().anyMatch(line -> line.matches(".*/upgrade .*(Upload|Restart) .*")), this::all);
         assertEquals(Set.of("v1.36.1+k3s1"), versions());
     }
 
     @Test
     void oneThatDidNotComeBackFromAnEarlierRunIsBroughtBackBeforeTheNext() throws Exception {
-        List<ClusterDraft.Node> nodes = new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
-        List.of("3", "4").forEach(i -> nodes.add(new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(bench.firstDraft().nodes().subList(0, 1));
+        List.of("3", "4")
+                .forEach(i -> nodes.add(new ClusterDraft.Node(
+                        "node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
         build(nodes, "control-plane");
         shell(node(2)).done(dev.hearth.node.SnapshotCommands.stop(K3sPaths.AGENT_UNIT));
         shell(node(3)).write(K3sPaths.BINARY, "0755", Secret.of("k3s v1.36.1+k3s1 (amd64)\n"));
         shell(node(3)).restart(K3sPaths.AGENT_UNIT);
         bench.homelab().clock().sleep(Duration.ofSeconds(60));
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::all);
-        assertTrue(out.toString().indexOf("node3/upgrade              Done") < out.toString().indexOf("node4/upgrade              Working"), this::all);
+        assertTrue(
+                out.toString().indexOf("node3/upgrade              Done")
+                        < out.toString().indexOf("node4/upgrade              Working"),
+                this::all);
         assertEquals(1, versions().size());
     }
 
@@ -162,7 +202,9 @@ class UpgradeCommandTest extends TypedCommands {
     }
 
     private Set<String> versions() throws Exception {
-        while (bench.network().api(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1)).isEmpty()) {
+        while (bench.network()
+                .api(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1))
+                .isEmpty()) {
             bench.homelab().clock().sleep(Duration.ofSeconds(1));
         }
         return api().nodes().stream().map(NodeStatus::kubeletVersion).collect(Collectors.toSet());

@@ -13,11 +13,17 @@ class WaysInTest extends TypedCommands {
     void whoHasBuiltAClusterIsToldHowToReachIt() throws Exception {
         build(1, "platform");
         String password = bench.adminPassword("practice").orElseThrow().revealText();
-        assertTrue(out.toString().contains("kubectl reaches it with the kubeconfig " + bench.kubeconfig("practice") + "\nArgo CD: https://argocd.home.arpa/\nThe password of its user admin is in "), this::all);
+        assertTrue(
+                out.toString()
+                        .contains("kubectl reaches it with the kubeconfig " + bench.kubeconfig("practice")
+                                + "\nArgo CD: https://argocd.home.arpa/\nThe password of its user admin is in "),
+                this::all);
         assertFalse(all().contains(password), this::all);
         bench.deleteAdminPassword("practice");
         assertEquals(ExitCodes.OK, run("apply", plan));
-        assertTrue(out.toString().contains("Argo CD: https://argocd.home.arpa/\nBrowsers find"), "nothing was to be done, and the password was taken over: " + all());
+        assertTrue(
+                out.toString().contains("Argo CD: https://argocd.home.arpa/\nBrowsers find"),
+                "nothing was to be done, and the password was taken over: " + all());
     }
 
     /** A name that leads nowhere, signed by somebody whom no browser knows, is no way in. */
@@ -26,12 +32,19 @@ class WaysInTest extends TypedCommands {
         build(1, "platform");
         assertTrue(out.toString().contains("once *.home.arpa leads to 192.168.5.201"), this::all);
         assertTrue(out.toString().contains("\n    192.168.5.201 argocd.home.arpa traefik.home.arpa\n"), this::all);
-        assertTrue(out.toString().contains("-n cert-manager get secret hearth-ca -o jsonpath='{.data.tls\\.crt}' | base64 -d > practice-ca.crt\n"), this::all);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "-n cert-manager get secret hearth-ca -o jsonpath='{.data.tls\\.crt}' | base64 -d > practice-ca.crt\n"),
+                this::all);
     }
 
     @Test
     void theControlPlaneAloneHasItsKubeconfig() throws Exception {
         build(1, "control-plane");
-        assertTrue(out.toString().endsWith("kubectl reaches it with the kubeconfig " + bench.kubeconfig("practice") + "\n"), this::all);
+        assertTrue(
+                out.toString()
+                        .endsWith("kubectl reaches it with the kubeconfig " + bench.kubeconfig("practice") + "\n"),
+                this::all);
     }
 }

@@ -19,18 +19,32 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A plan meets machines that are not, or not all, its cluster's: whatever is typed, that is named, and nothing is changed on any of them. */
+/**
+ * A plan meets machines that are not, or not all, its cluster's: whatever is typed, that is named, and nothing is
+ * changed on any of them.
+ */
 @Timeout(180)
 class WrongMachinesTest extends TypedCommands {
     private static final String ANOTHER_MACHINE = "192.168.5.11 is not the machine that it was";
     private static final String ANOTHER_CLUSTER = "These machines are another cluster";
-    private static final List<String> CHANGING = List.of("apply", "repair", "upgrade", "drill", "snapshot take", "uninstall --confirm practice", "remove-node node3 --confirm node3 --accept-quorum",
-            "remove-node node1 --confirm node1 --accept-quorum", "add-node --name node4 --host 192.168.5.14 --accept-new-host-keys");
+    private static final List<String> CHANGING = List.of(
+            "apply",
+            "repair",
+            "upgrade",
+            "drill",
+            "snapshot take",
+            "uninstall --confirm practice",
+            "remove-node node3 --confirm node3 --accept-quorum",
+            "remove-node node1 --confirm node1 --accept-quorum",
+            "add-node --name node4 --host 192.168.5.14 --accept-new-host-keys");
 
     @Test
     void aMachineWithAnotherKeyIsRefusedBeforeTheOthersAreTouched() throws Exception {
         build(3, "control-plane");
-        bench.hosts().pin(node(1).access(), new HostKey("ssh-ed25519", "AAAA", "SHA256:another", HostKey.Trust.UNKNOWN, List.of()));
+        bench.hosts()
+                .pin(
+                        node(1).access(),
+                        new HostKey("ssh-ed25519", "AAAA", "SHA256:another", HostKey.Trust.UNKNOWN, List.of()));
         for (String line : CHANGING) {
             refused(line, ANOTHER_MACHINE);
             assertFalse(err.toString().contains("shared address"), "it answers for that, and is not asked: " + all());
@@ -43,15 +57,24 @@ class WrongMachinesTest extends TypedCommands {
     @Test
     void anotherKeyIsTakenOnlyWithItsOwnFingerprint() throws Exception {
         build(2, "control-plane");
-        bench.hosts().pin(node(1).access(), new HostKey("ssh-ed25519", "AAAA", "SHA256:another", HostKey.Trust.UNKNOWN, List.of()));
+        bench.hosts()
+                .pin(
+                        node(1).access(),
+                        new HostKey("ssh-ed25519", "AAAA", "SHA256:another", HostKey.Trust.UNKNOWN, List.of()));
         assertEquals(ExitCodes.FINDINGS, typed("repair --host-key node1=" + key(2).substring(6)), this::all);
         assertTrue(err.toString().contains(ANOTHER_MACHINE), this::all);
         assertEquals(ExitCodes.FINDINGS, typed("repair --host-key nod1=" + key(1).substring(6)), this::all);
         assertTrue(err.toString().contains("One of: node1, 192.168.5.11, node2, 192.168.5.12."), this::all);
         assertEquals(ExitCodes.USAGE, typed("repair --host-key node1"), this::all);
-        assertEquals(List.of("SHA256:another"), bench.hosts().hostKey(node(1).access()).pinned(), "nothing was taken");
+        assertEquals(
+                List.of("SHA256:another"),
+                bench.hosts().hostKey(node(1).access()).pinned(),
+                "nothing was taken");
         assertEquals(ExitCodes.OK, typed("repair --host-key " + key(1)), this::all);
-        assertTrue(out.toString().contains("192.168.5.11: ssh-ed25519 key " + key(1).substring(6) + " is trusted from now on."), this::all);
+        assertTrue(
+                out.toString()
+                        .contains("192.168.5.11: ssh-ed25519 key " + key(1).substring(6) + " is trusted from now on."),
+                this::all);
         assertEquals(ExitCodes.OK, typed("repair"), this::all);
     }
 
@@ -59,11 +82,17 @@ class WrongMachinesTest extends TypedCommands {
     void aClusterOfTheSameNameIsNotTakenForThisOne() throws Exception {
         build(3, "control-plane");
         Path kubeconfig = bench.kubeconfig("practice");
-        Secret kept = Secret.of(bench.kubeconfigs().load(kubeconfig).revealText().replaceAll("certificate-authority-data: \\S+", "certificate-authority-data: b3RoZXI="));
+        Secret kept = Secret.of(bench.kubeconfigs()
+                .load(kubeconfig)
+                .revealText()
+                .replaceAll("certificate-authority-data: \\S+", "certificate-authority-data: b3RoZXI="));
         bench.kubeconfigs().delete(kubeconfig);
         bench.kubeconfigs().merge(kubeconfig, "practice", kept);
         ClusterDraft ours = bench.clusters().load("practice");
-        bench.planFiles().write(bench.planFiles().read(Path.of(plan)).draft().withAccepted(Set.of("node1/theirs")), Path.of(plan));
+        bench.planFiles()
+                .write(
+                        bench.planFiles().read(Path.of(plan)).draft().withAccepted(Set.of("node1/theirs")),
+                        Path.of(plan));
         for (String line : CHANGING.subList(0, CHANGING.size() - 1)) {
             refused(line, ANOTHER_CLUSTER);
         }
@@ -81,7 +110,8 @@ class WrongMachinesTest extends TypedCommands {
         build(3, "control-plane");
         NodeShell shell = new NodeShell("node3", bench.hosts().connect(node(3).access()));
         shell.write(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
-        shell.write(K3sPaths.CONFIG, "0600", Secret.of(shell.read(K3sPaths.CONFIG).orElseThrow() + "debug: true\n"));
+        shell.write(
+                K3sPaths.CONFIG, "0600", Secret.of(shell.read(K3sPaths.CONFIG).orElseThrow() + "debug: true\n"));
         bench.kubeconfigs().delete(bench.kubeconfig("practice"));
         refused("apply", "node3 already has a k3s");
         assertEquals(ExitCodes.FAILED, typed("plan"), this::all);
@@ -93,8 +123,12 @@ class WrongMachinesTest extends TypedCommands {
     @Test
     void aFirstServerThatBeganAnewIsNamedAndTheOthersAreNot() throws Exception {
         build(3, "control-plane");
-        new NodeShell("node1", bench.hosts().connect(node(1).access())).write(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
-        for (String line : List.of("repair", "remove-node node2 --confirm node2 --accept-quorum", "remove-node node1 --confirm node1 --accept-quorum")) {
+        new NodeShell("node1", bench.hosts().connect(node(1).access()))
+                .write(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
+        for (String line : List.of(
+                "repair",
+                "remove-node node2 --confirm node2 --accept-quorum",
+                "remove-node node1 --confirm node1 --accept-quorum")) {
             refused(line, "node1 has begun a cluster of its own");
         }
         bench.kubeconfigs().delete(bench.kubeconfig("practice"));
@@ -107,7 +141,9 @@ class WrongMachinesTest extends TypedCommands {
     private void refused(String line, String title) throws Exception {
         String before = Files.readString(Path.of(plan));
         assertFalse(typed(line + " --json") == ExitCodes.OK, this::all);
-        assertTrue(err.toString().contains(title) || out.toString().contains("cluster-is-another"), () -> line + "\n" + all());
+        assertTrue(
+                err.toString().contains(title) || out.toString().contains("cluster-is-another"),
+                () -> line + "\n" + all());
         assertFalse(out.toString().contains("step-acting"), () -> line + "\n" + all());
         assertEquals(before, Files.readString(Path.of(plan)), line);
     }

@@ -46,7 +46,10 @@ public abstract class ArtifactsContract {
 
     @Test
     protected void aFileIsFetchedOnceAndFoundFromThenOn() throws Exception {
-        assertEquals(Map.of(Provenance.PINNED, 1, Provenance.PUBLISHED, 1, Provenance.FIRST_SEEN, 1).keySet(), files().keySet());
+        assertEquals(
+                Map.of(Provenance.PINNED, 1, Provenance.PUBLISHED, 1, Provenance.FIRST_SEEN, 1)
+                        .keySet(),
+                files().keySet());
         Map<Provenance, Fetched> first = new EnumMap<>(Provenance.class);
         for (Map.Entry<Provenance, Download> file : files().entrySet()) {
             assertEquals(Optional.empty(), artifacts().cached(file.getValue()));
@@ -74,7 +77,13 @@ public abstract class ArtifactsContract {
             Expected before = artifacts().expected(file.getValue());
             assertEquals(Optional.empty(), artifacts().cached(file.getValue()));
             Fetched fetched = artifacts().fetch(file.getValue(), Transfer.ignored());
-            assertEquals(new Expected(Optional.of(fetched.sha256()).filter(sum -> file.getKey() != Provenance.FIRST_SEEN), Optional.of(fetched.size()), file.getKey(), false), before);
+            assertEquals(
+                    new Expected(
+                            Optional.of(fetched.sha256()).filter(sum -> file.getKey() != Provenance.FIRST_SEEN),
+                            Optional.of(fetched.size()),
+                            file.getKey(),
+                            false),
+                    before);
             assertEquals(fetched.expected(), artifacts().expected(file.getValue()));
         }
     }
@@ -84,11 +93,15 @@ public abstract class ArtifactsContract {
         for (Provenance known : List.of(Provenance.PINNED, Provenance.PUBLISHED)) {
             Download file = files().get(known);
             corrupt(true);
-            Problem problem = assertThrows(ProblemException.class, () -> artifacts().fetch(file, Transfer.ignored())).problem();
+            Problem problem = assertThrows(
+                            ProblemException.class, () -> artifacts().fetch(file, Transfer.ignored()))
+                    .problem();
             assertEquals(ProblemCode.DOWNLOAD_CORRUPT, problem.code());
             assertEquals(Retry.NEVER, problem.retry());
             assertEquals(file.url(), problem.args().get("url"));
-            assertTrue(problem.args().keySet().containsAll(List.of("found", "required")), problem.args().toString());
+            assertTrue(
+                    problem.args().keySet().containsAll(List.of("found", "required")),
+                    problem.args().toString());
             assertEquals(Optional.empty(), artifacts().cached(file));
 
             corrupt(false);
@@ -101,12 +114,14 @@ public abstract class ArtifactsContract {
         Download file = files().get(Provenance.PINNED);
         Thread reader = Thread.currentThread();
         AtomicBoolean stopped = new AtomicBoolean();
-        assertThrows(InterruptedException.class, () -> artifacts().fetch(file, (bytes, total) -> {
-            // More may come until the reader has heard it.
-            if (stopped.compareAndSet(false, true)) {
-                reader.interrupt();
-            }
-        }));
+        assertThrows(
+                InterruptedException.class,
+                () -> artifacts().fetch(file, (bytes, total) -> {
+                    // More may come until the reader has heard it.
+                    if (stopped.compareAndSet(false, true)) {
+                        reader.interrupt();
+                    }
+                }));
         assertFalse(Thread.interrupted());
         assertEquals(Optional.empty(), artifacts().cached(file));
         assertTrue(Files.exists(artifacts().fetch(file, Transfer.ignored()).file()));

@@ -25,7 +25,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link DnsApis} and {@link NameServers} do together, real or played. There are the zones example.com and home.example.com. */
+/**
+ * What every {@link DnsApis} and {@link NameServers} do together, real or played. There are the zones example.com and
+ * home.example.com.
+ */
 public abstract class DnsContract {
     private static final String ZONE = "home.example.com";
     private static final String NAME = "_contract." + ZONE;
@@ -65,7 +68,9 @@ public abstract class DnsContract {
             api.addText(zone, NAME, "one");
             api.addText(zone, NAME, "two words");
             api.addText(zone, NAME, "one");
-            assertEquals(List.of("one", "two words"), api.texts(zone, NAME).stream().sorted().toList());
+            assertEquals(
+                    List.of("one", "two words"),
+                    api.texts(zone, NAME).stream().sorted().toList());
             api.removeText(zone, NAME, "one");
             api.removeText(zone, NAME, "three");
             assertEquals(List.of("two words"), api.texts(zone, NAME));
@@ -94,7 +99,8 @@ public abstract class DnsContract {
 
     @Test
     protected void aNameThatNobodyIsAskedForIsNotDelegated() {
-        ProblemException problem = assertThrows(ProblemException.class, () -> nameServers().authoritative("nowhere." + ZONE));
+        ProblemException problem =
+                assertThrows(ProblemException.class, () -> nameServers().authoritative("nowhere." + ZONE));
         assertEquals(ProblemCode.DNS_NOT_DELEGATED, problem.problem().code());
         assertEquals(ZONE, problem.problem().args().get("found"));
     }
@@ -110,10 +116,19 @@ public abstract class DnsContract {
 
     @Test
     protected void aRehearsalShowsTheRecordEverywhereAndLeavesNothing() throws Exception {
-        Rehearsal rehearsal = new Rehearsal(provider(), credential(), "lab." + ZONE, "letsencrypt.org", Duration.ofMinutes(1), Duration.ofMillis(200));
-        Rehearsed rehearsed = new DnsRehearsal(apis(), nameServers(), clock()::now, clock()::sleep).rehearse(rehearsal, (sights, after) -> {});
+        Rehearsal rehearsal = new Rehearsal(
+                provider(),
+                credential(),
+                "lab." + ZONE,
+                "letsencrypt.org",
+                Duration.ofMinutes(1),
+                Duration.ofMillis(200));
+        Rehearsed rehearsed = new DnsRehearsal(apis(), nameServers(), clock()::now, clock()::sleep)
+                .rehearse(rehearsal, (sights, after) -> {});
         assertEquals(ZONE, rehearsed.zone().name());
-        assertEquals(nameServers().authoritative(ZONE), rehearsed.sights().stream().map(sight -> sight.server()).toList());
+        assertEquals(
+                nameServers().authoritative(ZONE),
+                rehearsed.sights().stream().map(sight -> sight.server()).toList());
         assertTrue(rehearsed.evidence().startsWith("seen at ns1."));
         assertNull(rehearsed.split());
         try (DnsApi api = apis().open(provider(), credential())) {

@@ -67,13 +67,19 @@ public abstract class HostsContract {
     protected void aWrongPasswordIsRefusedAndAMissingOneIsMissed() throws Exception {
         hosts().pin(access(), hosts().hostKey(access()));
         secrets().put(PASSWORD, Secret.of("wrong"));
-        assertEquals(Retry.AFTER_FIX, problem(ProblemCode.SSH_AUTH_FAILED, () -> hosts().connect(access())).retry());
+        assertEquals(
+                Retry.AFTER_FIX,
+                problem(ProblemCode.SSH_AUTH_FAILED, () -> hosts().connect(access()))
+                        .retry());
     }
 
     @Test
     protected void nobodyListensOnAnotherPort() {
         SshAccess elsewhere = new SshAccess(access().host(), 1, access().user(), access().login(), null, null);
-        assertEquals(Retry.SOON, problem(ProblemCode.SSH_REFUSED, () -> hosts().connect(elsewhere)).retry());
+        assertEquals(
+                Retry.SOON,
+                problem(ProblemCode.SSH_REFUSED, () -> hosts().connect(elsewhere))
+                        .retry());
     }
 
     @Test
@@ -83,13 +89,16 @@ public abstract class HostsContract {
         assertEquals(NodeCommands.ABSENT, host.run(NodeCommands.readFile(path)).exitCode());
         assertEquals(NodeCommands.ABSENT, host.run(NodeCommands.sumOfFile(path)).exitCode());
 
-        assertEquals(NodeCommands.ABSENT, host.run(NodeCommands.stampOfFile(path)).exitCode());
+        assertEquals(
+                NodeCommands.ABSENT, host.run(NodeCommands.stampOfFile(path)).exitCode());
 
         Set<String> stamps = new HashSet<>();
         for (String text : List.of("a b'c\n\"$x\" ü\n", "", "again\n")) {
             assertEquals(new CommandResult(0, "", ""), host.run(NodeCommands.writeFile(path, "0600", Secret.of(text))));
             assertEquals(new CommandResult(0, text, ""), host.run(NodeCommands.readFile(path)));
-            assertEquals(new CommandResult(0, sum(text.getBytes(StandardCharsets.UTF_8)) + "\n", ""), host.run(NodeCommands.sumOfFile(path)));
+            assertEquals(
+                    new CommandResult(0, sum(text.getBytes(StandardCharsets.UTF_8)) + "\n", ""),
+                    host.run(NodeCommands.sumOfFile(path)));
             String stamp = host.run(NodeCommands.stampOfFile(path)).stdout();
             assertTrue(stamps.add(stamp), () -> "of another file: " + stamp);
             assertEquals(stamp, host.run(NodeCommands.stampOfFile(path)).stdout());
@@ -103,15 +112,21 @@ public abstract class HostsContract {
         Path file = Files.write(desktop.resolve("k3s"), content);
         String target = place("bin-k3s");
 
-        problem(ProblemCode.UPLOAD_SOURCE_DAMAGED, () -> host.upload(file, target, "0755", sum(new byte[0]), Transfer.ignored()));
-        assertEquals(NodeCommands.ABSENT, host.run(NodeCommands.sumOfFile(target)).exitCode());
+        problem(
+                ProblemCode.UPLOAD_SOURCE_DAMAGED,
+                () -> host.upload(file, target, "0755", sum(new byte[0]), Transfer.ignored()));
+        assertEquals(
+                NodeCommands.ABSENT, host.run(NodeCommands.sumOfFile(target)).exitCode());
 
         List<Long> moved = new ArrayList<>();
         host.upload(file, target, "0755", sum(content), (bytes, total) -> moved.add(bytes));
-        assertEquals(sum(content) + "\n", host.run(NodeCommands.sumOfFile(target)).stdout());
+        assertEquals(
+                sum(content) + "\n", host.run(NodeCommands.sumOfFile(target)).stdout());
         assertEquals(moved.stream().sorted().toList(), moved);
         assertEquals((long) content.length, moved.getLast());
-        problem(ProblemCode.UPLOAD_SOURCE_UNREADABLE, () -> host.upload(desktop.resolve("missing"), target, "0755", sum(content), Transfer.ignored()));
+        problem(
+                ProblemCode.UPLOAD_SOURCE_UNREADABLE,
+                () -> host.upload(desktop.resolve("missing"), target, "0755", sum(content), Transfer.ignored()));
     }
 
     @Test
@@ -120,7 +135,10 @@ public abstract class HostsContract {
         secrets().put(SUDO, Secret.of("wrong"));
         problem(ProblemCode.SUDO_PASSWORD_WRONG, () -> host.run(NodeCommands.readFile(place("file"))));
         RemoteCommand plain = NodeCommands.readFile(place("file"));
-        assertEquals(NodeCommands.ABSENT, host.run(new RemoteCommand(plain.name(), plain.words(), false, null, plain.timeout())).exitCode());
+        assertEquals(
+                NodeCommands.ABSENT,
+                host.run(new RemoteCommand(plain.name(), plain.words(), false, null, plain.timeout()))
+                        .exitCode());
     }
 
     private RemoteHost connected() throws Exception {

@@ -17,8 +17,11 @@ import org.junit.jupiter.api.Test;
 
 /** What every {@link Keychain} does, of a system or played. */
 public abstract class KeychainContract {
-    private static final Map<SecretRef, Secret> PASSWORDS =
-            Map.of(new SecretRef("sudo-password"), Secret.of("canary \"päss\" 'wörd' \\ {}"), SecretRef.dnsCredential(), Secret.of("line\nline\n"));
+    private static final Map<SecretRef, Secret> PASSWORDS = Map.of(
+            new SecretRef("sudo-password"),
+            Secret.of("canary \"päss\" 'wörd' \\ {}"),
+            SecretRef.dnsCredential(),
+            Secret.of("line\nline\n"));
 
     protected abstract Keychain keychain() throws Exception;
 
@@ -40,7 +43,10 @@ public abstract class KeychainContract {
         assertEquals(Optional.of(PASSWORDS), keychain().read("home"));
         assertEquals(Optional.of(Map.of()), keychain().read("cabin"));
         keychain().keep("home", Map.of(SecretRef.gitToken(), Secret.of("later")));
-        assertEquals(Optional.of(Map.of(SecretRef.gitToken(), Secret.of("later"))), keychain().read("home"), "nothing is left of what was kept before");
+        assertEquals(
+                Optional.of(Map.of(SecretRef.gitToken(), Secret.of("later"))),
+                keychain().read("home"),
+                "nothing is left of what was kept before");
         keychain().remove("home");
         assertFalse(keychain().keeps("home"));
         assertEquals(Optional.empty(), keychain().read("home"));

@@ -21,7 +21,13 @@ import org.junit.jupiter.api.Test;
 /** What every {@link RecoveryKits} does, on a disk or played. */
 public abstract class KitsContract {
     private static final Secret PASSPHRASE = Secret.of("canary pässphrase");
-    private static final Map<String, Secret> FILES = Map.of("sealing-keys.yaml", Secret.of("canary: 1\n"), "README.txt", Secret.of("Guten Tag\n"), "empty", Secret.of(""));
+    private static final Map<String, Secret> FILES = Map.of(
+            "sealing-keys.yaml",
+            Secret.of("canary: 1\n"),
+            "README.txt",
+            Secret.of("Guten Tag\n"),
+            "empty",
+            Secret.of(""));
 
     protected abstract RecoveryKits kits() throws Exception;
 
@@ -79,7 +85,9 @@ public abstract class KitsContract {
         Secret changed = Secret.of("another one");
         kits().write(place("kit.age"), changed, fewer);
         assertEquals(Optional.of(fewer), kits().read(place("kit.age"), changed));
-        assertEquals(ProblemCode.KIT_PASSPHRASE_WRONG, problem(() -> kits().read(place("kit.age"), PASSPHRASE)).code());
+        assertEquals(
+                ProblemCode.KIT_PASSPHRASE_WRONG,
+                problem(() -> kits().read(place("kit.age"), PASSPHRASE)).code());
 
         kits().write(place("kit.age"), changed, FILES);
         assertEquals(Optional.of(FILES), kits().read(place("kit.age"), changed));

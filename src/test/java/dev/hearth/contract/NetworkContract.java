@@ -42,7 +42,9 @@ public abstract class NetworkContract {
     /** Where something else answers at the API's port. */
     protected abstract At somethingElse() throws Exception;
 
-    /** Where a web server sends {@code http://app.example.com/} to https, and shows a certificate that nobody trusts. */
+    /**
+     * Where a web server sends {@code http://app.example.com/} to https, and shows a certificate that nobody trusts.
+     */
     protected abstract At web() throws Exception;
 
     @Test
@@ -80,7 +82,9 @@ public abstract class NetworkContract {
     @Test
     protected void somethingElseAtTheApisPortIsNamed() throws Exception {
         At at = somethingElse();
-        Problem problem = assertThrows(ProblemException.class, () -> at.network().api(at.address(), LONG)).problem();
+        Problem problem = assertThrows(
+                        ProblemException.class, () -> at.network().api(at.address(), LONG))
+                .problem();
         assertEquals(ProblemCode.API_NOT_KUBERNETES, problem.code());
         assertEquals(at.address().toString(), problem.args().get("address"));
         assertEquals("HTTP 200 text/html", problem.args().get("found"));
@@ -95,12 +99,20 @@ public abstract class NetworkContract {
     @Test
     protected void aWebServerAnswersByHostAndShowsItsCertificate() throws Exception {
         At at = web();
-        WebAnswer plain = at.network().web(new WebPage(at.address(), "app.example.com", false, "/"), LONG).orElseThrow();
+        WebAnswer plain = at.network()
+                .web(new WebPage(at.address(), "app.example.com", false, "/"), LONG)
+                .orElseThrow();
         assertEquals(308, plain.status());
-        assertEquals(Map.of("location", "https://app.example.com/"), Map.of("location", plain.headers().get("location")));
+        assertEquals(
+                Map.of("location", "https://app.example.com/"),
+                Map.of("location", plain.headers().get("location")));
         assertEquals(Optional.empty(), plain.certificate());
 
-        Network.Shown shown = at.network().web(new WebPage(at.address(), "app.example.com", true, "/"), LONG).orElseThrow().certificate().orElseThrow();
+        Network.Shown shown = at.network()
+                .web(new WebPage(at.address(), "app.example.com", true, "/"), LONG)
+                .orElseThrow()
+                .certificate()
+                .orElseThrow();
         assertEquals("TRAEFIK DEFAULT CERT", shown.issuer());
         assertEquals(false, shown.trusted());
         assertTrue(shown.notAfter().isAfter(java.time.Instant.now()));
@@ -110,7 +122,8 @@ public abstract class NetworkContract {
     protected void nobodyAtTheWebsPortsIsNoAnswer() throws Exception {
         At at = refusing();
         for (boolean tls : new boolean[] {false, true}) {
-            assertEquals(Optional.empty(), at.network().web(new WebPage(at.address(), "app.example.com", tls, "/"), SHORT));
+            assertEquals(
+                    Optional.empty(), at.network().web(new WebPage(at.address(), "app.example.com", tls, "/"), SHORT));
         }
     }
 

@@ -36,7 +36,10 @@ public abstract class ObjectsContract {
     protected abstract Manifest guarded();
 
     protected static Manifest notes(String name, String labels, String data) {
-        return new Manifest(ref(name), "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: " + name + "\n  namespace: kube-system\n  labels: {" + labels + "}\ndata: {" + data + "}\n");
+        return new Manifest(
+                ref(name),
+                "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: " + name
+                        + "\n  namespace: kube-system\n  labels: {" + labels + "}\ndata: {" + data + "}\n");
     }
 
     private static ObjectRef ref(String name) {
@@ -79,7 +82,9 @@ public abstract class ObjectsContract {
 
         assertEquals(Applied.DIFFERENT, api().compare(smaller));
         api().apply(smaller);
-        assertEquals(Map.of("colour", "red", "taste", "sweet"), api().objects().get(smaller.ref()).orElseThrow().texts("data"));
+        assertEquals(
+                Map.of("colour", "red", "taste", "sweet"),
+                api().objects().get(smaller.ref()).orElseThrow().texts("data"));
         assertEquals(Applied.SAME, api().compare(smaller));
     }
 
@@ -140,7 +145,9 @@ public abstract class ObjectsContract {
         Problem silent = problem(() -> api().objects().rehearse(guarded()));
         assertEquals(ProblemCode.WEBHOOK_SILENT, silent.code());
         assertEquals(Retry.SOON, silent.retry());
-        assertEquals(ProblemCode.WEBHOOK_SILENT, problem(() -> api().apply(guarded())).code());
+        assertEquals(
+                ProblemCode.WEBHOOK_SILENT,
+                problem(() -> api().apply(guarded())).code());
         assertTrue(silent.detail().contains("failed calling webhook"), silent.detail());
 
         webhook(true);
@@ -159,7 +166,9 @@ public abstract class ObjectsContract {
         api().objects().annotate(manifest.ref(), Map.of("example.com/one", "one"));
         assertEquals(Map.of("example.com/one", "one", "example.com/two", "a: \"b\""), marks("marked"));
         assertEquals(Optional.of("red"), data("marked", "colour"));
-        assertEquals(Map.of("app", "notes"), api().objects().get(manifest.ref()).orElseThrow().texts("metadata", "labels"));
+        assertEquals(
+                Map.of("app", "notes"),
+                api().objects().get(manifest.ref()).orElseThrow().texts("metadata", "labels"));
     }
 
     @Test
@@ -202,7 +211,11 @@ public abstract class ObjectsContract {
     }
 
     private List<String> found(String namespace, String labels) throws Exception {
-        return api().objects().list("v1", "ConfigMap", namespace, labels).stream().map(LiveObject::ref).map(ObjectRef::name).sorted().toList();
+        return api().objects().list("v1", "ConfigMap", namespace, labels).stream()
+                .map(LiveObject::ref)
+                .map(ObjectRef::name)
+                .sorted()
+                .toList();
     }
 
     private static Problem problem(org.junit.jupiter.api.function.Executable call) {

@@ -57,12 +57,24 @@ public abstract class StoresContract {
 
         assertEquals(home, clusters.load("home"));
         assertEquals(ClusterDraft.empty(), clusters.load(""));
-        assertEquals(Set.of("", "home"), clusters.list().stream().map(ClusterStore.Saved::name).collect(Collectors.toSet()));
-        assertEquals(Optional.of(Instant.EPOCH), clusters.list().stream().filter(saved -> saved.name().equals("home")).findFirst().orElseThrow().builtAt());
+        assertEquals(
+                Set.of("", "home"),
+                clusters.list().stream().map(ClusterStore.Saved::name).collect(Collectors.toSet()));
+        assertEquals(
+                Optional.of(Instant.EPOCH),
+                clusters.list().stream()
+                        .filter(saved -> saved.name().equals("home"))
+                        .findFirst()
+                        .orElseThrow()
+                        .builtAt());
         clusters.removed("home");
         clusters.removed("never");
         assertTrue(clusters.list().stream().allMatch(saved -> saved.builtAt().isEmpty()), "it stands no more");
-        assertEquals(ProblemCode.STORE_MISSING, assertThrows(ProblemException.class, () -> clusters.load("never")).problem().code());
+        assertEquals(
+                ProblemCode.STORE_MISSING,
+                assertThrows(ProblemException.class, () -> clusters.load("never"))
+                        .problem()
+                        .code());
         assertEquals(List.of(), clusters.unread());
     }
 
@@ -74,7 +86,10 @@ public abstract class StoresContract {
         clusters.save(ClusterDraft.empty().withName("home"));
         clusters.looked("home", look);
         clusters.built("home", Instant.EPOCH);
-        assertEquals(List.of(Optional.empty()), clusters.list().stream().map(ClusterStore.Saved::looked).toList(), "it did not stand then");
+        assertEquals(
+                List.of(Optional.empty()),
+                clusters.list().stream().map(ClusterStore.Saved::looked).toList(),
+                "it did not stand then");
 
         clusters.looked("home", look);
         assertEquals(Optional.of(look), clusters.list().getFirst().looked());
@@ -94,7 +109,9 @@ public abstract class StoresContract {
         ClusterDraft home = ClusterDraft.empty().withName("home").withAccepted(Set.of("node1/res.mem"));
         clusters.rename("", home);
 
-        assertEquals(List.of("home"), clusters.list().stream().map(ClusterStore.Saved::name).toList());
+        assertEquals(
+                List.of("home"),
+                clusters.list().stream().map(ClusterStore.Saved::name).toList());
         assertEquals(home, clusters.load("home"));
         assertTrue(Files.exists(clusters.folder("home").resolve("lock.yaml")));
         assertFalse(Files.exists(clusters.folder("").resolve("lock.yaml")));
@@ -111,8 +128,12 @@ public abstract class StoresContract {
         clusters.create(home);
         clusters.create(attic);
 
-        assertEquals(ProblemCode.STORE_NAME_TAKEN, code(() -> clusters.create(ClusterDraft.empty().withName("home"))));
-        assertEquals(ProblemCode.STORE_NAME_TAKEN, code(() -> clusters.create(ClusterDraft.empty().withName(" home"))));
+        assertEquals(
+                ProblemCode.STORE_NAME_TAKEN,
+                code(() -> clusters.create(ClusterDraft.empty().withName("home"))));
+        assertEquals(
+                ProblemCode.STORE_NAME_TAKEN,
+                code(() -> clusters.create(ClusterDraft.empty().withName(" home"))));
         assertEquals(ProblemCode.STORE_NAME_TAKEN, code(() -> clusters.rename("attic", attic.withName("home"))));
         assertEquals(home, clusters.load("home"));
         assertEquals(attic, clusters.load("attic"));
@@ -130,7 +151,8 @@ public abstract class StoresContract {
             ClusterDraft draft = ClusterDraft.empty().withName("with-" + trace.substring(0, 4));
             clusters.save(draft);
             Files.writeString(clusters.folder(draft.name()).resolve(trace), "{}");
-            assertEquals(ProblemCode.CLUSTER_NAME_FIXED, code(() -> clusters.rename(draft.name(), draft.withName("other"))));
+            assertEquals(
+                    ProblemCode.CLUSTER_NAME_FIXED, code(() -> clusters.rename(draft.name(), draft.withName("other"))));
             assertEquals(draft, clusters.load(draft.name()));
         }
         ClusterStore clusters = clusters();
@@ -174,7 +196,8 @@ public abstract class StoresContract {
         assertEquals(Optional.empty(), kubeconfigs().merge(file, "home", KUBECONFIG));
         assertTrue(kubeconfigs().contains(file, "home", KUBECONFIG));
         assertFalse(kubeconfigs().contains(file, "away", KUBECONFIG));
-        assertFalse(kubeconfigs().contains(file, "home", Secret.of(KUBECONFIG.revealText().replace("Qg==", "Qw=="))));
+        assertFalse(kubeconfigs()
+                .contains(file, "home", Secret.of(KUBECONFIG.revealText().replace("Qg==", "Qw=="))));
         assertTrue(kubeconfigs().merge(file, "away", KUBECONFIG).isPresent());
         assertTrue(kubeconfigs().contains(file, "home", KUBECONFIG));
     }

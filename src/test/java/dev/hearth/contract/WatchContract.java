@@ -37,7 +37,9 @@ public abstract class WatchContract {
         try (Watching watch = api().watchNodes(seen::add)) {
             assertEquals(List.of("node1"), names(seen.take()));
             joins("node2");
-            assertEquals(List.of("node1", "node2"), names(until(sight -> sight.nodes().size() == 2)));
+            assertEquals(
+                    List.of("node1", "node2"),
+                    names(until(sight -> sight.nodes().size() == 2)));
         }
     }
 
@@ -48,7 +50,8 @@ public abstract class WatchContract {
             fallsSilent();
             Sight silent = until(sight -> sight.silence().isPresent());
             assertEquals(List.of("node1"), names(silent));
-            assertEquals(ProblemCode.API_UNREACHABLE, silent.silence().orElseThrow().code());
+            assertEquals(
+                    ProblemCode.API_UNREACHABLE, silent.silence().orElseThrow().code());
             assertEquals(Retry.SOON, silent.silence().orElseThrow().retry());
             speaksAgain();
             Sight next = seen.take();

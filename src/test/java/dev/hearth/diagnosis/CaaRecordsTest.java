@@ -32,13 +32,21 @@ class CaaRecordsTest {
             """)
     void theDomainAndItsWildcardMustBothBeAllowed(String verdict, String records) {
         List<String> all = records == null ? List.of() : List.of(records.split(" & "));
-        assertEquals(verdict.equals("forbidden") ? Optional.of(ProblemCode.DNS_CAA_FORBIDS) : Optional.empty(),
+        assertEquals(
+                verdict.equals("forbidden") ? Optional.of(ProblemCode.DNS_CAA_FORBIDS) : Optional.empty(),
                 CaaRecords.forbid("home.example.com", "letsencrypt.org", all).map(problem -> problem.code()));
     }
 
     @Test
     void theRecordsAreShownAsTheyAre() {
-        assertEquals("issue \"pki.example\", issuewild \";\"", CaaRecords.forbid("home.example.com", "letsencrypt.org",
-                List.of("issue \"pki.example\"", "issuewild \";\"")).orElseThrow().args().get("found"));
+        assertEquals(
+                "issue \"pki.example\", issuewild \";\"",
+                CaaRecords.forbid(
+                                "home.example.com",
+                                "letsencrypt.org",
+                                List.of("issue \"pki.example\"", "issuewild \";\""))
+                        .orElseThrow()
+                        .args()
+                        .get("found"));
     }
 }

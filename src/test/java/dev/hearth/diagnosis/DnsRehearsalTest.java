@@ -49,7 +49,9 @@ class DnsRehearsalTest {
         assertEquals(0, rehearsed.leftovers());
         assertNull(rehearsed.split());
         assertEquals(List.of("somebody else's"), account.texts);
-        assertEquals("[ns1.example.com -, ns2.example.com -] [ns1.example.com after 2.0 s, ns2.example.com after 5.0 s]", looks.getFirst() + " " + looks.getLast());
+        assertEquals(
+                "[ns1.example.com -, ns2.example.com -] [ns1.example.com after 2.0 s, ns2.example.com after 5.0 s]",
+                looks.getFirst() + " " + looks.getLast());
         assertEquals(6, looks.size());
         assertTrue(account.closed);
     }
@@ -84,14 +86,19 @@ class DnsRehearsalTest {
     void aServerThatNeverShowsItIsNamedAndTheRecordIsRemoved() {
         servers.delays = Map.of("ns1.example.com", Duration.ofSeconds(2));
         Problem problem = refused(ProblemCode.DNS_NOT_SEEN);
-        assertEquals(Map.of("name", NAME, "servers", "ns2.example.com", "seen", "ns1.example.com", "seconds", "30"), problem.args());
+        assertEquals(
+                Map.of("name", NAME, "servers", "ns2.example.com", "seen", "ns1.example.com", "seconds", "30"),
+                problem.args());
         assertEquals(List.of(), account.texts);
     }
 
     @Test
     void aServerThatDoesNotAnswerIsNoReasonToStopLooking() {
-        servers.failure = Problem.blocking(ProblemCode.DNS_UNREACHABLE, Map.of("server", "ns2.example.com")).detail("no answer");
-        assertEquals("ns2.example.com: dns-unreachable no answer", refused(ProblemCode.DNS_NOT_SEEN).detail());
+        servers.failure = Problem.blocking(ProblemCode.DNS_UNREACHABLE, Map.of("server", "ns2.example.com"))
+                .detail("no answer");
+        assertEquals(
+                "ns2.example.com: dns-unreachable no answer",
+                refused(ProblemCode.DNS_NOT_SEEN).detail());
     }
 
     @Test
@@ -106,7 +113,9 @@ class DnsRehearsalTest {
         account.mayRemove = false;
         ProblemException thrown = assertThrows(ProblemException.class, this::rehearse);
         assertEquals("add", thrown.problem().args().get("permission"));
-        assertEquals("remove", ((ProblemException) thrown.getSuppressed()[0]).problem().args().get("permission"));
+        assertEquals(
+                "remove",
+                ((ProblemException) thrown.getSuppressed()[0]).problem().args().get("permission"));
     }
 
     @Test
@@ -125,14 +134,16 @@ class DnsRehearsalTest {
     @Test
     void aZoneThatTheInternetDoesNotFindIsNamedBeforeAnythingIsWritten() {
         servers.delegated = List.of();
-        assertEquals("example.com", refused(ProblemCode.DNS_NOT_DELEGATED).args().get("zone"));
+        assertEquals(
+                "example.com", refused(ProblemCode.DNS_NOT_DELEGATED).args().get("zone"));
         assertEquals(List.of(), account.added);
     }
 
     @Test
     void anAuthorityThatMayNotIssueIsNamedBeforeAnythingIsWritten() {
         servers.authorities = List.of("issue \"pki.example\"");
-        assertEquals("letsencrypt.org", refused(ProblemCode.DNS_CAA_FORBIDS).args().get("authority"));
+        assertEquals(
+                "letsencrypt.org", refused(ProblemCode.DNS_CAA_FORBIDS).args().get("authority"));
         assertEquals(List.of(), account.added);
     }
 
@@ -164,9 +175,17 @@ class DnsRehearsalTest {
     }
 
     private Rehearsed rehearse() throws ProblemException, InterruptedException {
-        return new DnsRehearsal((provider, secret) -> account, servers, () -> now, time -> waiting.pass(time)).rehearse(
-                new Rehearsal(new DnsProvider.Cloudflare(), Secret.of("token"), "home.example.com", authority, Duration.ofSeconds(30), Duration.ofSeconds(1)),
-                (sights, after) -> looks.add(sights.stream().map(Sight::toString).toList().toString()));
+        return new DnsRehearsal((provider, secret) -> account, servers, () -> now, time -> waiting.pass(time))
+                .rehearse(
+                        new Rehearsal(
+                                new DnsProvider.Cloudflare(),
+                                Secret.of("token"),
+                                "home.example.com",
+                                authority,
+                                Duration.ofSeconds(30),
+                                Duration.ofSeconds(1)),
+                        (sights, after) -> looks.add(
+                                sights.stream().map(Sight::toString).toList().toString()));
     }
 
     private Problem refused(ProblemCode code) {
@@ -210,7 +229,8 @@ class DnsRehearsalTest {
 
         private void allowed(boolean may, String what) throws ProblemException {
             if (!may) {
-                throw Problem.blocking(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, Map.of("permission", what)).asException();
+                throw Problem.blocking(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, Map.of("permission", what))
+                        .asException();
             }
         }
 
@@ -223,7 +243,8 @@ class DnsRehearsalTest {
     private final class Servers implements NameServers {
         private final List<String> walked = new ArrayList<>();
         private List<String> delegated = List.of("example.com");
-        private Map<String, Duration> delays = Map.of("ns1.example.com", Duration.ofSeconds(2), "ns2.example.com", Duration.ofSeconds(5));
+        private Map<String, Duration> delays =
+                Map.of("ns1.example.com", Duration.ofSeconds(2), "ns2.example.com", Duration.ofSeconds(5));
         private Optional<List<String>> resolved = Optional.empty();
         private List<String> authorities = List.of();
         private Problem failure;
@@ -233,9 +254,12 @@ class DnsRehearsalTest {
         public List<NameServer> authoritative(String zone) throws ProblemException {
             walked.add(zone);
             if (!delegated.contains(zone)) {
-                throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED, Map.of("zone", zone, "found", "com")).asException();
+                throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED, Map.of("zone", zone, "found", "com"))
+                        .asException();
             }
-            return List.of(new NameServer("ns1.example.com", Ipv4.of("203.0.113.1")), new NameServer("ns2.example.com", Ipv4.of("203.0.113.2")));
+            return List.of(
+                    new NameServer("ns1.example.com", Ipv4.of("203.0.113.1")),
+                    new NameServer("ns2.example.com", Ipv4.of("203.0.113.2")));
         }
 
         @Override

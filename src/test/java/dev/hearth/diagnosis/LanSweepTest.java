@@ -55,13 +55,25 @@ class LanSweepTest {
     @Test
     void whoAnswersOrRefusesIsThereAndSoIsWhomOnlyTheTableKnows() throws InterruptedException {
         AtomicInteger last = new AtomicInteger();
-        Occupancy seen = new LanSweep(network((address, port) -> address.toString().equals("192.168.1.7") ? Network.Reach.State.REFUSED
-                : address.toString().equals("192.168.1.8") && port == 22 ? Network.Reach.State.OPEN : Network.Reach.State.SILENT), hosts(Set.of()), () -> NOW)
+        Occupancy seen = new LanSweep(
+                        network((address, port) -> address.toString().equals("192.168.1.7")
+                                ? Network.Reach.State.REFUSED
+                                : address.toString().equals("192.168.1.8") && port == 22
+                                        ? Network.Reach.State.OPEN
+                                        : Network.Reach.State.SILENT),
+                        hosts(Set.of()),
+                        () -> NOW)
                 .look(ALL, List.of(), done -> last.accumulateAndGet(done, Math::max));
-        assertEquals(Set.of(Ipv4.of("192.168.1.7"), Ipv4.of("192.168.1.8"), Ipv4.of("192.168.1.9")), seen.sightings().keySet());
+        assertEquals(
+                Set.of(Ipv4.of("192.168.1.7"), Ipv4.of("192.168.1.8"), Ipv4.of("192.168.1.9")),
+                seen.sightings().keySet());
         assertEquals("host-8", seen.at(Ipv4.of("192.168.1.8")).orElseThrow().name());
-        assertEquals("aa:aa:aa:aa:aa:09", seen.at(Ipv4.of("192.168.1.9")).orElseThrow().mac());
-        assertEquals(List.of(Ipv4.of("192.168.1.8")), seen.ssh().stream().map(one -> one.address()).toList());
+        assertEquals(
+                "aa:aa:aa:aa:aa:09",
+                seen.at(Ipv4.of("192.168.1.9")).orElseThrow().mac());
+        assertEquals(
+                List.of(Ipv4.of("192.168.1.8")),
+                seen.ssh().stream().map(one -> one.address()).toList());
         assertEquals(254, last.get());
         assertTrue(most.get() <= 64, "knocked at " + most.get() + " at once");
     }
@@ -69,27 +81,57 @@ class LanSweepTest {
     @Test
     void nodesAreAskedToo() throws InterruptedException {
         Occupancy seen = through(new SshAccess.Login.KeyFile("~/.ssh/id", new SecretRef("x")), Set.of());
-        assertEquals(Set.of("192.168.1.8", "192.168.1.9", "192.168.1.77"), seen.sightings().keySet().stream().map(Ipv4::toString).collect(Collectors.toSet()));
-        assertEquals("b8:27:eb:00:00:08", seen.at(Ipv4.of("192.168.1.8")).orElseThrow().mac(), "its own, which the desktop's table does not have");
-        assertEquals(NOW.minusSeconds(3), seen.at(Ipv4.of("192.168.1.77")).orElseThrow().at());
-        assertEquals(Map.of("node1", new Lease(Ipv4.of("192.168.1.8"), Optional.of(Ipv4.of("192.168.1.1"))), Occupancy.DESKTOP, new Lease(Ipv4.of("192.168.1.50"), Optional.of(Ipv4.of("192.168.1.1")))),
-                seen.leases(), "and so is this computer, but for its other networks");
+        assertEquals(
+                Set.of("192.168.1.8", "192.168.1.9", "192.168.1.77"),
+                seen.sightings().keySet().stream().map(Ipv4::toString).collect(Collectors.toSet()));
+        assertEquals(
+                "b8:27:eb:00:00:08",
+                seen.at(Ipv4.of("192.168.1.8")).orElseThrow().mac(),
+                "its own, which the desktop's table does not have");
+        assertEquals(
+                NOW.minusSeconds(3),
+                seen.at(Ipv4.of("192.168.1.77")).orElseThrow().at());
+        assertEquals(
+                Map.of(
+                        "node1",
+                        new Lease(Ipv4.of("192.168.1.8"), Optional.of(Ipv4.of("192.168.1.1"))),
+                        Occupancy.DESKTOP,
+                        new Lease(Ipv4.of("192.168.1.50"), Optional.of(Ipv4.of("192.168.1.1")))),
+                seen.leases(),
+                "and so is this computer, but for its other networks");
         assertEquals(Map.of("node1", NOW, Occupancy.DESKTOP, NOW), seen.told());
     }
 
     @Test
     void anAgentIsNotTroubledForALookUnlessItLetHearthInAlready() throws InterruptedException {
-        assertEquals(Set.of(Occupancy.DESKTOP), through(new SshAccess.Login.Agent(), Set.of()).leases().keySet());
-        assertEquals(Set.of(Occupancy.DESKTOP, "node1"), through(new SshAccess.Login.Agent(), Set.of("192.168.1.8")).leases().keySet());
+        assertEquals(
+                Set.of(Occupancy.DESKTOP),
+                through(new SshAccess.Login.Agent(), Set.of()).leases().keySet());
+        assertEquals(
+                Set.of(Occupancy.DESKTOP, "node1"),
+                through(new SshAccess.Login.Agent(), Set.of("192.168.1.8"))
+                        .leases()
+                        .keySet());
         SshAccess.Login one = new SshAccess.Login.KeyFile("~/.ssh/id.pub", SecretRef.keyPassphrase("node1"));
         assertEquals(Set.of(Occupancy.DESKTOP), through(one, Set.of()).leases().keySet());
     }
 
     /** 192.168.1.8 is a node, and 192.168.1.10 one that is off. */
     private Occupancy through(SshAccess.Login login, Set<String> connected) throws InterruptedException {
-        List<NodeSpec> nodes = Stream.of("192.168.1.8", "192.168.1.10").map(host -> new NodeSpec(host.endsWith(".8") ? "node1" : "node2", Role.SERVER,
-                new SshAccess(host, 22, "ann", login, null, null), Ipv4.of(host), null)).toList();
-        return new LanSweep(network((address, port) -> address.toString().equals("192.168.1.8") ? Network.Reach.State.OPEN : Network.Reach.State.SILENT), hosts(connected), () -> NOW)
+        List<NodeSpec> nodes = Stream.of("192.168.1.8", "192.168.1.10")
+                .map(host -> new NodeSpec(
+                        host.endsWith(".8") ? "node1" : "node2",
+                        Role.SERVER,
+                        new SshAccess(host, 22, "ann", login, null, null),
+                        Ipv4.of(host),
+                        null))
+                .toList();
+        return new LanSweep(
+                        network((address, port) -> address.toString().equals("192.168.1.8")
+                                ? Network.Reach.State.OPEN
+                                : Network.Reach.State.SILENT),
+                        hosts(connected),
+                        () -> NOW)
                 .look(ALL, nodes, done -> {});
     }
 
@@ -97,7 +139,9 @@ class LanSweepTest {
         return proxy(RemoteHosts.class, (proxy, method, arguments) -> {
             String host = ((SshAccess) arguments[0]).host();
             assertEquals("192.168.1.8", host, "who is off is not waited for");
-            return method.getName().equals("connected") ? connected.contains(host) : proxy(RemoteHost.class, (machine, run, command) -> new CommandResult(0, SAID, ""));
+            return method.getName().equals("connected")
+                    ? connected.contains(host)
+                    : proxy(RemoteHost.class, (machine, run, command) -> new CommandResult(0, SAID, ""));
         });
     }
 
@@ -112,11 +156,15 @@ class LanSweepTest {
         AtomicReference<String> ended = new AtomicReference<>("");
         Thread sweep = Thread.ofVirtual().start(() -> {
             try {
-                var _ = new LanSweep(network((address, port) -> {
-                    knocked.countDown();
-                    never.await();
-                    return Network.Reach.State.OPEN;
-                }), hosts(Set.of()), () -> NOW).look(ALL, List.of(), done -> {});
+                var _ = new LanSweep(
+                                network((address, port) -> {
+                                    knocked.countDown();
+                                    never.await();
+                                    return Network.Reach.State.OPEN;
+                                }),
+                                hosts(Set.of()),
+                                () -> NOW)
+                        .look(ALL, List.of(), done -> {});
             } catch (InterruptedException e) {
                 ended.set("stopped");
             }
@@ -136,20 +184,35 @@ class LanSweepTest {
             case "tcp" -> {
                 most.accumulateAndGet(now.incrementAndGet(), Math::max);
                 try {
-                    yield new Network.Reach(answers.of((Ipv4) arguments[0], (Integer) arguments[1]), Duration.ofMillis(1));
+                    yield new Network.Reach(
+                            answers.of((Ipv4) arguments[0], (Integer) arguments[1]), Duration.ofMillis(1));
                 } finally {
                     now.decrementAndGet();
                 }
             }
-            case "neighbours" -> Stream.concat(Stream.of(new Network.Neighbour(Ipv4.of("192.168.1.9"), "aa:aa:aa:aa:aa:09"), new Network.Neighbour(Ipv4.of("10.9.9.9"), "aa:aa:aa:aa:aa:99")),
-                    waited.get() ? Stream.of() : Stream.of(new Network.Neighbour(Ipv4.of("192.168.1.10"), "aa:aa:aa:aa:aa:10"))).toList();
+            case "neighbours" ->
+                Stream.concat(
+                                Stream.of(
+                                        new Network.Neighbour(Ipv4.of("192.168.1.9"), "aa:aa:aa:aa:aa:09"),
+                                        new Network.Neighbour(Ipv4.of("10.9.9.9"), "aa:aa:aa:aa:aa:99")),
+                                waited.get()
+                                        ? Stream.of()
+                                        : Stream.of(
+                                                new Network.Neighbour(Ipv4.of("192.168.1.10"), "aa:aa:aa:aa:aa:10")))
+                        .toList();
             // The system asks by itself who is still there, and forgets 192.168.1.10.
             case "forgets" -> {
                 waited.set(true);
                 yield Duration.ZERO;
             }
-            case "interfaces" -> List.of(new Network.Interface("eth0", Ipv4.of("192.168.1.50"), Cidr.of("192.168.1.0/24"), null), new Network.Interface("vpn", Ipv4.of("10.9.0.2"), Cidr.of("10.9.0.0/16"), null));
-            case "leases" -> List.of(new Lease(Ipv4.of("192.168.1.50"), Optional.of(Ipv4.of("192.168.1.1"))), new Lease(Ipv4.of("10.9.0.2"), Optional.empty()));
+            case "interfaces" ->
+                List.of(
+                        new Network.Interface("eth0", Ipv4.of("192.168.1.50"), Cidr.of("192.168.1.0/24"), null),
+                        new Network.Interface("vpn", Ipv4.of("10.9.0.2"), Cidr.of("10.9.0.0/16"), null));
+            case "leases" ->
+                List.of(
+                        new Lease(Ipv4.of("192.168.1.50"), Optional.of(Ipv4.of("192.168.1.1"))),
+                        new Lease(Ipv4.of("10.9.0.2"), Optional.empty()));
             case "name" -> arguments[0].toString().endsWith(".8") ? Optional.of("host-8") : Optional.empty();
             default -> throw new UnsupportedOperationException(method.getName());
         });

@@ -88,158 +88,206 @@ class PreflightChecksTest {
             """;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "os.supported|os.system=Linux|os.system=FreeBSD|BLOCKING|PREFLIGHT_NOT_LINUX",
-        "os.supported|os.id=debian|os.id=gentoo|SHOULD_FIX|PREFLIGHT_OS_UNKNOWN",
-        "os.arch|os.machine=x86_64|os.machine=armv7l|BLOCKING|PREFLIGHT_ARCH",
-        "os.arch|os.bits=64|os.bits=32|BLOCKING|PREFLIGHT_ARCH",
-        "os.init|os.init=systemd|os.init=init|BLOCKING|PREFLIGHT_INIT",
-        "os.virt|os.virt=none|os.virt=lxc|SHOULD_FIX|PREFLIGHT_CONTAINER",
-        "os.virt|os.virt=none|os.virt=lxc;os.kmsg=missing|BLOCKING|K3S_NO_KMSG",
-        "os.rofs|os.readonly=no|os.readonly=/usr/local/bin|BLOCKING|PREFLIGHT_READ_ONLY",
-        "os.kernel|os.kernel=6.1.0-28-amd64|os.kernel=5.3.18-default|SHOULD_FIX|PREFLIGHT_KERNEL_OLD",
-        "os.modules|br_netfilter available|br_netfilter missing|BLOCKING|PREFLIGHT_MODULES",
-        "os.cgroup|cpuset cpu io memory pids|cpuset cpu io pids|BLOCKING|PREFLIGHT_CGROUP",
-        "os.iptables|v1.8.9|v1.8.4|SHOULD_FIX|PREFLIGHT_IPTABLES",
-        "os.selinux|os.swap=0|os.selinux=Enforcing|SHOULD_FIX|PREFLIGHT_SELINUX",
-        "os.swap|os.swap=0|os.swap=1|INFO|PREFLIGHT_SWAP",
-        "os.nmcloud|os.swap=0|os.nmcloud=yes|SHOULD_FIX|PREFLIGHT_NM_CLOUD",
-        "os.nm|os.swap=0|os.nm=managed|SHOULD_FIX|PREFLIGHT_NM_MANAGES",
-        "os.dpkg|os.swap=0|os.dpkg=unattended-upgr|SHOULD_FIX|PREFLIGHT_PACKAGES_BUSY",
-        "os.iptables|os.swap=0|os.iptables-mix=4 legacy, 9 nft|SHOULD_FIX|PREFLIGHT_IPTABLES_MIX",
-        "id.name|id.hostname=node1|id.hostname=raspberrypi|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
-        "id.name|id.hostname=node1|id.hostname=Node_1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
-        "id.name|id.hostname=node1|id.hostname=-node1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
-        "ip.dhcp|/24 static|/24 dynamic|INFO|PREFLIGHT_LEASE_OUTSIDE",
-        "os.reboot|os.swap=0|os.reboot=yes|SHOULD_FIX|PREFLIGHT_REBOOT",
-        "res.cpu|res.cpus=4|res.cpus=1|SHOULD_FIX|PREFLIGHT_CPU",
-        "res.mem|res.memory-kib=8119296|res.memory-kib=1000000|BLOCKING|PREFLIGHT_MEMORY",
-        "res.mem|res.memory-kib=8119296|res.memory-kib=2000000|SHOULD_FIX|PREFLIGHT_MEMORY",
-        "res.disk|res.disk=104857600|res.disk=4194304|BLOCKING|PREFLIGHT_DISK",
-        "res.disk|res.disk=104857600|res.disk=10485760|SHOULD_FIX|PREFLIGHT_DISK",
-        "res.inodes|res.inodes=3|res.inodes=95|SHOULD_FIX|PREFLIGHT_INODES",
-        "res.fs|ext4|nfs4|BLOCKING|PREFLIGHT_FILE_SYSTEM",
-        "res.fs|ext4 /var/lib|zfs /var/lib;res.zfs=2.1.11-1+deb12u1|BLOCKING|PREFLIGHT_FILE_SYSTEM",
-        "res.fsync|res.fsync=0.31|res.fsync=3.1|SHOULD_FIX|PREFLIGHT_DISK_SLOW",
-        "net.ip|192.168.5.11/24|192.168.5.99/24|BLOCKING|PREFLIGHT_ADDRESS",
-        "net.static|/24 static|/24 dynamic|SHOULD_FIX|PREFLIGHT_ADDRESS_DYNAMIC",
-        "net.route|net.route=default 192.168.5.1 eth0|net.route=10.9.0.0/16 - eth0|BLOCKING|PREFLIGHT_NO_ROUTE",
-        "net.route|net.nameserver|net.route=default 10.0.0.1 wlan0;net.nameserver|SHOULD_FIX|PREFLIGHT_MANY_ROUTES",
-        "net.wifi|os.swap=0|net.wireless=eth0|SHOULD_FIX|PREFLIGHT_WIFI",
-        "net.cidr|net.nameserver|net.route=10.42.0.0/24 - cni0;net.nameserver|BLOCKING|PREFLIGHT_CLUSTER_NETWORK",
-        "net.resolv|net.nameserver=192.168.5.1|net.search=lan|BLOCKING|PREFLIGHT_NO_DNS",
-        "net.ports|tcp 22 sshd|tcp 6443 haproxy|BLOCKING|PREFLIGHT_PORTS",
-        "net.fw|os.swap=0|net.firewall=ufw|SHOULD_FIX|PREFLIGHT_FIREWALL",
-        "net.fw|os.swap=0|net.byhand=inet filter input input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND",
-        "net.out|https://ghcr.io/v2/ 0 401|https://ghcr.io/v2/ 28 000|SHOULD_FIX|PREFLIGHT_OUTSIDE",
-        "net.mesh|net.pong=192.168.5.12|os.swap=0|BLOCKING|PREFLIGHT_MESH",
-        "net.mtu|52:54:00:00:00:11 1500|52:54:00:00:00:11 1400|SHOULD_FIX|PREFLIGHT_MTU",
-        "old.k3s|os.swap=0|old.config=foreign|BLOCKING|PREFLIGHT_FOREIGN_K3S",
-        "old.k3s|os.swap=0|old.config=home;old.unit=k3s-agent active|BLOCKING|NODE_CHANGED",
-        "old.k3s|os.swap=0|old.config=home;old.unit=k3s active;old.name=node9;old.data=server|BLOCKING|NODE_CHANGED",
-        "old.kube|os.swap=0|old.service=microk8s|BLOCKING|PREFLIGHT_OTHER_KUBERNETES",
-        "old.kube|os.swap=0|old.service=docker|INFO|PREFLIGHT_DOCKER",
-        "old.vip|net.route=default|net.address=eth0 192.168.5.200/32 static;net.route=default|BLOCKING|PREFLIGHT_OLD_VIP",
-        "sudo.path|/usr/local/bin:|/opt:|INFO|PREFLIGHT_SUDO_PATH",
-        "os.kconfig|os.kconfig=complete|os.kconfig= VETH BRIDGE|BLOCKING|PREFLIGHT_KERNEL_OPTIONS",
-        "os.apparmor|os.swap=0|os.apparmor=missing|SHOULD_FIX|PREFLIGHT_APPARMOR",
-        "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.rp_filter 1|SHOULD_FIX|PREFLIGHT_SYSCTL",
-        "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.arp_ignore 8|SHOULD_FIX|PREFLIGHT_SYSCTL",
-        "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.arp_filter 1|SHOULD_FIX|PREFLIGHT_SYSCTL",
-        "os.sysctl|os.swap=0|os.sysctl=kernel.keys.root_maxkeys 200|SHOULD_FIX|PREFLIGHT_SYSCTL",
-        "res.media|sda sata 0|mmcblk0 mmc 0|SHOULD_FIX|PREFLIGHT_DISK_MEDIA",
-        "res.media|sda sata 0|sda usb 1|SHOULD_FIX|PREFLIGHT_DISK_MEDIA",
-        "net.l2|192.168.5.11/24|192.168.5.11/28|BLOCKING|PREFLIGHT_SUBNET",
-        "net.multi|net.route=default|net.address=tailscale0 100.64.1.2/32 static;net.route=default|INFO|PREFLIGHT_OTHER_INTERFACES",
-        "net.multi|net.route=default|net.address=wlan0 192.168.5.87/24 dynamic;net.route=default|SHOULD_FIX|PREFLIGHT_LAN_TWICE",
-        "net.speed|eth0 1000 full|eth0 100 full|INFO|PREFLIGHT_LINK_SLOW",
-        "net.speed|eth0 1000 full|eth0 1000 half|INFO|PREFLIGHT_LINK_SLOW",
-        "net.proxy|os.swap=0|net.proxy=http://proxy:3128|SHOULD_FIX|PREFLIGHT_PROXY",
-        "net.proxy|os.swap=0|net.proxy=http://proxy:3128;net.noproxy=192.168.5.0/24,10.42.0.0/16,10.43.0.0/16,.svc|SHOULD_FIX|PREFLIGHT_PROXY",
-        "net.proxy|os.swap=0|net.proxy=http://proxy:3128;net.noproxy=192.168.5.11,192.168.5.12,192.168.5.13,10.42.0.0/16,10.43.0.0/16,.svc,.cluster.local|SHOULD_FIX|PREFLIGHT_PROXY",
-        "net.resolv|net.nameserver=192.168.5.1|net.nameserver=127.0.0.1|SHOULD_FIX|PREFLIGHT_DNS_LOOPBACK",
-        "net.resolv|net.nameserver=192.168.5.1|net.nameserver=192.168.5.1;net.nameserver=fe80::1%eth0|INFO|PREFLIGHT_DNS_LOOPBACK",
-        "net.resolv|net.nameserver=192.168.5.1|net.nameserver=127.0.0.53;net.resolved=192.168.5.1;net.resolved=169.254.1.1|INFO|PREFLIGHT_DNS_LOOPBACK",
-        "net.resolv|os.swap=0|net.wildcard=lan|SHOULD_FIX|PREFLIGHT_DNS_WILDCARD",
-        "old.cni|os.swap=0|old.cni=cni0|SHOULD_FIX|PREFLIGHT_OLD_NETWORK",
-        "old.nodepw|os.swap=0|old.nodepassword=yes|INFO|PREFLIGHT_OLD_NODE_PASSWORD",
-        "id.product|product-of-node1|product-of-node2|SHOULD_FIX|PREFLIGHT_PRODUCT_TWICE",
-        "id.hostname|id.hostname=node1|id.hostname=node2|BLOCKING|PREFLIGHT_HOSTNAME_TWICE",
-        "id.machineid|machine-of-node1|machine-of-node2|BLOCKING|PREFLIGHT_MACHINE_ID_TWICE",
-        "id.mac|52:54:00:00:00:11|52:54:00:00:00:12|BLOCKING|PREFLIGHT_MAC_TWICE",
-        "time.sync|time.synced=yes|time.synced=no|SHOULD_FIX|PREFLIGHT_TIME_SYNC",
-    })
-    void oneThingWrongIsOneFinding(String check, String right, String wrong, Status status, ProblemCode code) throws ProblemException {
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "os.supported|os.system=Linux|os.system=FreeBSD|BLOCKING|PREFLIGHT_NOT_LINUX",
+                "os.supported|os.id=debian|os.id=gentoo|SHOULD_FIX|PREFLIGHT_OS_UNKNOWN",
+                "os.arch|os.machine=x86_64|os.machine=armv7l|BLOCKING|PREFLIGHT_ARCH",
+                "os.arch|os.bits=64|os.bits=32|BLOCKING|PREFLIGHT_ARCH",
+                "os.init|os.init=systemd|os.init=init|BLOCKING|PREFLIGHT_INIT",
+                "os.virt|os.virt=none|os.virt=lxc|SHOULD_FIX|PREFLIGHT_CONTAINER",
+                "os.virt|os.virt=none|os.virt=lxc;os.kmsg=missing|BLOCKING|K3S_NO_KMSG",
+                "os.rofs|os.readonly=no|os.readonly=/usr/local/bin|BLOCKING|PREFLIGHT_READ_ONLY",
+                "os.kernel|os.kernel=6.1.0-28-amd64|os.kernel=5.3.18-default|SHOULD_FIX|PREFLIGHT_KERNEL_OLD",
+                "os.modules|br_netfilter available|br_netfilter missing|BLOCKING|PREFLIGHT_MODULES",
+                "os.cgroup|cpuset cpu io memory pids|cpuset cpu io pids|BLOCKING|PREFLIGHT_CGROUP",
+                "os.iptables|v1.8.9|v1.8.4|SHOULD_FIX|PREFLIGHT_IPTABLES",
+                "os.selinux|os.swap=0|os.selinux=Enforcing|SHOULD_FIX|PREFLIGHT_SELINUX",
+                "os.swap|os.swap=0|os.swap=1|INFO|PREFLIGHT_SWAP",
+                "os.nmcloud|os.swap=0|os.nmcloud=yes|SHOULD_FIX|PREFLIGHT_NM_CLOUD",
+                "os.nm|os.swap=0|os.nm=managed|SHOULD_FIX|PREFLIGHT_NM_MANAGES",
+                "os.dpkg|os.swap=0|os.dpkg=unattended-upgr|SHOULD_FIX|PREFLIGHT_PACKAGES_BUSY",
+                "os.iptables|os.swap=0|os.iptables-mix=4 legacy, 9 nft|SHOULD_FIX|PREFLIGHT_IPTABLES_MIX",
+                "id.name|id.hostname=node1|id.hostname=raspberrypi|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
+                "id.name|id.hostname=node1|id.hostname=Node_1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
+                "id.name|id.hostname=node1|id.hostname=-node1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
+                "ip.dhcp|/24 static|/24 dynamic|INFO|PREFLIGHT_LEASE_OUTSIDE",
+                "os.reboot|os.swap=0|os.reboot=yes|SHOULD_FIX|PREFLIGHT_REBOOT",
+                "res.cpu|res.cpus=4|res.cpus=1|SHOULD_FIX|PREFLIGHT_CPU",
+                "res.mem|res.memory-kib=8119296|res.memory-kib=1000000|BLOCKING|PREFLIGHT_MEMORY",
+                "res.mem|res.memory-kib=8119296|res.memory-kib=2000000|SHOULD_FIX|PREFLIGHT_MEMORY",
+                "res.disk|res.disk=104857600|res.disk=4194304|BLOCKING|PREFLIGHT_DISK",
+                "res.disk|res.disk=104857600|res.disk=10485760|SHOULD_FIX|PREFLIGHT_DISK",
+                "res.inodes|res.inodes=3|res.inodes=95|SHOULD_FIX|PREFLIGHT_INODES",
+                "res.fs|ext4|nfs4|BLOCKING|PREFLIGHT_FILE_SYSTEM",
+                "res.fs|ext4 /var/lib|zfs /var/lib;res.zfs=2.1.11-1+deb12u1|BLOCKING|PREFLIGHT_FILE_SYSTEM",
+                "res.fsync|res.fsync=0.31|res.fsync=3.1|SHOULD_FIX|PREFLIGHT_DISK_SLOW",
+                "net.ip|192.168.5.11/24|192.168.5.99/24|BLOCKING|PREFLIGHT_ADDRESS",
+                "net.static|/24 static|/24 dynamic|SHOULD_FIX|PREFLIGHT_ADDRESS_DYNAMIC",
+                "net.route|net.route=default 192.168.5.1 eth0|net.route=10.9.0.0/16 - eth0|BLOCKING|PREFLIGHT_NO_ROUTE",
+                "net.route|net.nameserver|net.route=default 10.0.0.1 wlan0;net.nameserver|SHOULD_FIX|PREFLIGHT_MANY_ROUTES",
+                "net.wifi|os.swap=0|net.wireless=eth0|SHOULD_FIX|PREFLIGHT_WIFI",
+                "net.cidr|net.nameserver|net.route=10.42.0.0/24 - cni0;net.nameserver|BLOCKING|PREFLIGHT_CLUSTER_NETWORK",
+                "net.resolv|net.nameserver=192.168.5.1|net.search=lan|BLOCKING|PREFLIGHT_NO_DNS",
+                "net.ports|tcp 22 sshd|tcp 6443 haproxy|BLOCKING|PREFLIGHT_PORTS",
+                "net.fw|os.swap=0|net.firewall=ufw|SHOULD_FIX|PREFLIGHT_FIREWALL",
+                "net.fw|os.swap=0|net.byhand=inet filter input input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND",
+                "net.out|https://ghcr.io/v2/ 0 401|https://ghcr.io/v2/ 28 000|SHOULD_FIX|PREFLIGHT_OUTSIDE",
+                "net.mesh|net.pong=192.168.5.12|os.swap=0|BLOCKING|PREFLIGHT_MESH",
+                "net.mtu|52:54:00:00:00:11 1500|52:54:00:00:00:11 1400|SHOULD_FIX|PREFLIGHT_MTU",
+                "old.k3s|os.swap=0|old.config=foreign|BLOCKING|PREFLIGHT_FOREIGN_K3S",
+                "old.k3s|os.swap=0|old.config=home;old.unit=k3s-agent active|BLOCKING|NODE_CHANGED",
+                "old.k3s|os.swap=0|old.config=home;old.unit=k3s active;old.name=node9;old.data=server|BLOCKING|NODE_CHANGED",
+                "old.kube|os.swap=0|old.service=microk8s|BLOCKING|PREFLIGHT_OTHER_KUBERNETES",
+                "old.kube|os.swap=0|old.service=docker|INFO|PREFLIGHT_DOCKER",
+                "old.vip|net.route=default|net.address=eth0 192.168.5.200/32 static;net.route=default|BLOCKING|PREFLIGHT_OLD_VIP",
+                "sudo.path|/usr/local/bin:|/opt:|INFO|PREFLIGHT_SUDO_PATH",
+                "os.kconfig|os.kconfig=complete|os.kconfig= VETH BRIDGE|BLOCKING|PREFLIGHT_KERNEL_OPTIONS",
+                "os.apparmor|os.swap=0|os.apparmor=missing|SHOULD_FIX|PREFLIGHT_APPARMOR",
+                "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.rp_filter 1|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.arp_ignore 8|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.arp_filter 1|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "os.sysctl|os.swap=0|os.sysctl=kernel.keys.root_maxkeys 200|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "res.media|sda sata 0|mmcblk0 mmc 0|SHOULD_FIX|PREFLIGHT_DISK_MEDIA",
+                "res.media|sda sata 0|sda usb 1|SHOULD_FIX|PREFLIGHT_DISK_MEDIA",
+                "net.l2|192.168.5.11/24|192.168.5.11/28|BLOCKING|PREFLIGHT_SUBNET",
+                "net.multi|net.route=default|net.address=tailscale0 100.64.1.2/32 static;net.route=default|INFO|PREFLIGHT_OTHER_INTERFACES",
+                "net.multi|net.route=default|net.address=wlan0 192.168.5.87/24 dynamic;net.route=default|SHOULD_FIX|PREFLIGHT_LAN_TWICE",
+                "net.speed|eth0 1000 full|eth0 100 full|INFO|PREFLIGHT_LINK_SLOW",
+                "net.speed|eth0 1000 full|eth0 1000 half|INFO|PREFLIGHT_LINK_SLOW",
+                "net.proxy|os.swap=0|net.proxy=http://proxy:3128|SHOULD_FIX|PREFLIGHT_PROXY",
+                "net.proxy|os.swap=0|net.proxy=http://proxy:3128;net.noproxy=192.168.5.0/24,10.42.0.0/16,10.43.0.0/16,.svc|SHOULD_FIX|PREFLIGHT_PROXY",
+                "net.proxy|os.swap=0|net.proxy=http://proxy:3128;net.noproxy=192.168.5.11,192.168.5.12,192.168.5.13,10.42.0.0/16,10.43.0.0/16,.svc,.cluster.local|SHOULD_FIX|PREFLIGHT_PROXY",
+                "net.resolv|net.nameserver=192.168.5.1|net.nameserver=127.0.0.1|SHOULD_FIX|PREFLIGHT_DNS_LOOPBACK",
+                "net.resolv|net.nameserver=192.168.5.1|net.nameserver=192.168.5.1;net.nameserver=fe80::1%eth0|INFO|PREFLIGHT_DNS_LOOPBACK",
+                "net.resolv|net.nameserver=192.168.5.1|net.nameserver=127.0.0.53;net.resolved=192.168.5.1;net.resolved=169.254.1.1|INFO|PREFLIGHT_DNS_LOOPBACK",
+                "net.resolv|os.swap=0|net.wildcard=lan|SHOULD_FIX|PREFLIGHT_DNS_WILDCARD",
+                "old.cni|os.swap=0|old.cni=cni0|SHOULD_FIX|PREFLIGHT_OLD_NETWORK",
+                "old.nodepw|os.swap=0|old.nodepassword=yes|INFO|PREFLIGHT_OLD_NODE_PASSWORD",
+                "id.product|product-of-node1|product-of-node2|SHOULD_FIX|PREFLIGHT_PRODUCT_TWICE",
+                "id.hostname|id.hostname=node1|id.hostname=node2|BLOCKING|PREFLIGHT_HOSTNAME_TWICE",
+                "id.machineid|machine-of-node1|machine-of-node2|BLOCKING|PREFLIGHT_MACHINE_ID_TWICE",
+                "id.mac|52:54:00:00:00:11|52:54:00:00:00:12|BLOCKING|PREFLIGHT_MAC_TWICE",
+                "time.sync|time.synced=yes|time.synced=no|SHOULD_FIX|PREFLIGHT_TIME_SYNC",
+            })
+    void oneThingWrongIsOneFinding(String check, String right, String wrong, Status status, ProblemCode code)
+            throws ProblemException {
         Finding found = find(findings(right, wrong.replace(';', '\n'), Duration.ZERO), check, "node1");
         assertEquals(status, found.status(), found::found);
         assertEquals(code, Objects.requireNonNull(found.problem()).code());
-        String fix = ProblemText.of(Objects.requireNonNull(found.problem()), Texts.in(Locale.ENGLISH)).fix();
+        String fix = ProblemText.of(Objects.requireNonNull(found.problem()), Texts.in(Locale.ENGLISH))
+                .fix();
         assertTrue(!found.found().isEmpty() && (status == Status.SHOULD_FIX || !fix.contains("tick this")), fix);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "ip.vip.free|os.swap=0|net.neighbour=192.168.5.200 5a:91:d5:38:7f:3d|SHOULD_FIX|PREFLIGHT_VIP_TAKEN",
-        "ip.vip.free|os.swap=0|net.pong=192.168.5.200|SHOULD_FIX|PREFLIGHT_VIP_TAKEN",
-        "ip.dup|net.pong=192.168.5.12|net.neighbour=192.168.5.13 5a:91:d5:38:7f:3d;net.neighbour=192.168.5.13 5a:91:d5:38:7f:3e|SHOULD_FIX|PREFLIGHT_ADDRESS_TWICE",
-        "ip.pool|os.swap=0|net.pong=192.168.5.207|SHOULD_FIX|PREFLIGHT_POOL_TAKEN",
-    })
-    void anAddressThatSomebodyHasIsFoundByAnyNode(String check, String right, String wrong, Status status, ProblemCode code) throws ProblemException {
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ip.vip.free|os.swap=0|net.neighbour=192.168.5.200 5a:91:d5:38:7f:3d|SHOULD_FIX|PREFLIGHT_VIP_TAKEN",
+                "ip.vip.free|os.swap=0|net.pong=192.168.5.200|SHOULD_FIX|PREFLIGHT_VIP_TAKEN",
+                "ip.dup|net.pong=192.168.5.12|net.neighbour=192.168.5.13 5a:91:d5:38:7f:3d;net.neighbour=192.168.5.13 5a:91:d5:38:7f:3e|SHOULD_FIX|PREFLIGHT_ADDRESS_TWICE",
+                "ip.pool|os.swap=0|net.pong=192.168.5.207|SHOULD_FIX|PREFLIGHT_POOL_TAKEN",
+            })
+    void anAddressThatSomebodyHasIsFoundByAnyNode(
+            String check, String right, String wrong, Status status, ProblemCode code) throws ProblemException {
         Finding found = find(findings(right, wrong.replace(';', '\n'), Duration.ZERO), check, "");
         assertEquals(status, found.status());
         assertEquals(code, Objects.requireNonNull(found.problem()).code());
-        Decisions known = Decisions.NONE.withOwn(found.busy().stream().map(Decisions::own).collect(Collectors.toSet()));
-        assertTrue(!found.busy().isEmpty() && new Report(Instant.EPOCH, List.of(found)).open(known).isEmpty(), "a machine that the user calls theirs stops nothing");
+        Decisions known =
+                Decisions.NONE.withOwn(found.busy().stream().map(Decisions::own).collect(Collectors.toSet()));
+        assertTrue(
+                !found.busy().isEmpty()
+                        && new Report(Instant.EPOCH, List.of(found)).open(known).isEmpty(),
+                "a machine that the user calls theirs stops nothing");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "192.168.5.201|52:54:00:00:00:12|52:54:00:00:00:13|OK",
-        "192.168.5.200|52:54:00:00:00:12|52:54:00:00:00:13|OK",
-        "192.168.5.201|52:54:00:00:00:12|5a:91:d5:38:7f:3d|SHOULD_FIX",
-        "192.168.5.99|52:54:00:00:00:12|52:54:00:00:00:13|SHOULD_FIX",
-    })
-    void anAddressOfTheClusterMayHaveMovedBetweenItsNodes(String address, String mac, String other, Status status) throws ProblemException {
-        Finding found = find(findings("os.swap=0", "net.neighbour=" + address + " " + mac + "\nnet.neighbour=" + address + " " + other, Duration.ZERO), "ip.dup", "");
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "192.168.5.201|52:54:00:00:00:12|52:54:00:00:00:13|OK",
+                "192.168.5.200|52:54:00:00:00:12|52:54:00:00:00:13|OK",
+                "192.168.5.201|52:54:00:00:00:12|5a:91:d5:38:7f:3d|SHOULD_FIX",
+                "192.168.5.99|52:54:00:00:00:12|52:54:00:00:00:13|SHOULD_FIX",
+            })
+    void anAddressOfTheClusterMayHaveMovedBetweenItsNodes(String address, String mac, String other, Status status)
+            throws ProblemException {
+        Finding found = find(
+                findings(
+                        "os.swap=0",
+                        "net.neighbour=" + address + " " + mac + "\nnet.neighbour=" + address + " " + other,
+                        Duration.ZERO),
+                "ip.dup",
+                "");
         assertEquals(status, found.status(), found::found);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "old.config=home|52:54:00:00:00:12|OK",
-        "old.config=home|5a:91:d5:38:7f:3d|SHOULD_FIX",
-        "os.swap=0|52:54:00:00:00:12|SHOULD_FIX",
-    })
-    void aVipThatOneOfItsNodesTookWhileWeAskedIsTheClusters(String cluster, String mac, Status status) throws ProblemException {
-        Finding found = find(findings("os.swap=0", cluster + "\nnet.neighbour=192.168.5.200 " + mac, Duration.ZERO), "ip.vip.free", "");
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "old.config=home|52:54:00:00:00:12|OK",
+                "old.config=home|5a:91:d5:38:7f:3d|SHOULD_FIX",
+                "os.swap=0|52:54:00:00:00:12|SHOULD_FIX",
+            })
+    void aVipThatOneOfItsNodesTookWhileWeAskedIsTheClusters(String cluster, String mac, Status status)
+            throws ProblemException {
+        Finding found = find(
+                findings("os.swap=0", cluster + "\nnet.neighbour=192.168.5.200 " + mac, Duration.ZERO),
+                "ip.vip.free",
+                "");
         assertEquals(status, found.status(), found::found);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"net.neighbour=192.168.5.201 52:54:00:00:00:12|OK", "net.neighbour=192.168.5.201 5a:91:d5:38:7f:3d|SHOULD_FIX", "net.pong=192.168.5.201|OK"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "net.neighbour=192.168.5.201 52:54:00:00:00:12|OK",
+                "net.neighbour=192.168.5.201 5a:91:d5:38:7f:3d|SHOULD_FIX",
+                "net.pong=192.168.5.201|OK"
+            })
     void whoHasAnAddressOfThePoolIsAskedWhereAClusterStandsToo(String seen, Status status) throws ProblemException {
         Finding found = find(findings("os.swap=0", "old.config=home\n" + seen, Duration.ZERO), "ip.pool", "");
         assertEquals(status, found.status(), found::found);
     }
 
     @ParameterizedTest
-    @CsvSource({"0,OK,0.0 s", "4,OK,4.0 s", "6,SHOULD_FIX,6.0 s", "31,BLOCKING,31.0 s", "-31,BLOCKING,31.0 s", "-420,BLOCKING,7 min", "-94608000,BLOCKING,1095 d"})
+    @CsvSource({
+        "0,OK,0.0 s",
+        "4,OK,4.0 s",
+        "6,SHOULD_FIX,6.0 s",
+        "31,BLOCKING,31.0 s",
+        "-31,BLOCKING,31.0 s",
+        "-420,BLOCKING,7 min",
+        "-94608000,BLOCKING,1095 d"
+    })
     void aClockIsComparedWithTheOthers(long seconds, Status status, String found) throws ProblemException {
         Finding skew = find(findings("os.swap=0", "os.swap=0", Duration.ofSeconds(seconds)), "time.skew", "node1");
         assertEquals(List.of(status, found), List.of(skew.status(), skew.found()));
     }
 
-    /** Refused is a way without an API yet. A firewall of the node's own is a finding of its own, and is opened before the build. */
+    /**
+     * Refused is a way without an API yet. A firewall of the node's own is a finding of its own, and is opened before
+     * the build.
+     */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "REFUSED|os.swap=0|",
-        "OPEN|os.swap=0|",
-        "SILENT|os.swap=0|192.168.5.11:6443, 192.168.5.12:6443, 192.168.5.13:6443",
-        "SILENT|net.firewall=ufw|192.168.5.11:6443, 192.168.5.13:6443",
-        "SILENT|net.byhand=inet filter input input|192.168.5.11:6443, 192.168.5.13:6443",
-    })
-    void theDesktopHasToGetToTheApiWithoutSsh(Reach.State state, String second, @Nullable String found) throws Exception {
-        Network network = port(Network.class, (name, arguments) -> new Reach(arguments[1].equals(6443) ? state : Reach.State.REFUSED, null));
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "REFUSED|os.swap=0|",
+                "OPEN|os.swap=0|",
+                "SILENT|os.swap=0|192.168.5.11:6443, 192.168.5.12:6443, 192.168.5.13:6443",
+                "SILENT|net.firewall=ufw|192.168.5.11:6443, 192.168.5.13:6443",
+                "SILENT|net.byhand=inet filter input input|192.168.5.11:6443, 192.168.5.13:6443",
+            })
+    void theDesktopHasToGetToTheApiWithoutSsh(Reach.State state, String second, @Nullable String found)
+            throws Exception {
+        Network network = port(
+                Network.class,
+                (name, arguments) -> new Reach(arguments[1].equals(6443) ? state : Reach.State.REFUSED, null));
         Optional<Finding> blocked = new DesktopWay(network).blocked(subjects(second));
         assertEquals(Optional.ofNullable(found), blocked.map(Finding::found));
         assertTrue(blocked.stream().allMatch(finding -> finding.status() == Status.SHOULD_FIX), blocked::toString);
@@ -247,7 +295,11 @@ class PreflightChecksTest {
 
     @Test
     void healthyMachinesHaveNoFindings() throws ProblemException {
-        assertEquals(List.of(), findings("os.swap=0", "os.swap=0", Duration.ZERO).stream().filter(found -> found.status() != Status.OK).toList());
+        assertEquals(
+                List.of(),
+                findings("os.swap=0", "os.swap=0", Duration.ZERO).stream()
+                        .filter(found -> found.status() != Status.OK)
+                        .toList());
     }
 
     @ParameterizedTest
@@ -261,45 +313,81 @@ class PreflightChecksTest {
         "res.disk=104857600 125829120 zfs /var/lib;res.zfs=2.2.2-0ubuntu9,res.fs,OK",
     })
     void whatIsInOrderIsNoFinding(String answer, String check, Status status) throws ProblemException {
-        String right = Map.of("net.resolv", "net.nameserver=192.168.5.1", "res.fs", "res.disk=104857600 125829120 ext4 /var/lib", "res.media", "res.media=sda sata 0").getOrDefault(check, "os.swap=0");
-        assertEquals(status, find(findings(right, answer.replace(';', '\n'), Duration.ZERO), check, "node1").status());
+        String right = Map.of(
+                        "net.resolv",
+                        "net.nameserver=192.168.5.1",
+                        "res.fs",
+                        "res.disk=104857600 125829120 ext4 /var/lib",
+                        "res.media",
+                        "res.media=sda sata 0")
+                .getOrDefault(check, "os.swap=0");
+        assertEquals(
+                status,
+                find(findings(right, answer.replace(';', '\n'), Duration.ZERO), check, "node1")
+                        .status());
     }
 
     @Test
     void anAddressInTheDhcpRangeMayBeReservedThere() throws ProblemException {
-        ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(Drafts.with(draft(""), "network.dhcp", "192.168.5.12-192.168.5.150")).spec());
-        List<Finding> found = subjects("").stream().map(node -> find(NodePreflight.CHECKS.stream()
-                .map(check -> new Subject(spec, node.node(), node.facts(), ClockReading.DESKTOP).judged(check)).toList(), "net.static", node.node().name())).toList();
-        assertEquals(List.of(Status.OK, Status.SHOULD_FIX, Status.SHOULD_FIX), found.stream().map(Finding::status).toList());
-        assertEquals(ProblemCode.PREFLIGHT_ADDRESS_IN_DHCP, Objects.requireNonNull(found.get(1).problem()).code());
+        ClusterSpec spec = Objects.requireNonNull(
+                ClusterDrafts.check(Drafts.with(draft(""), "network.dhcp", "192.168.5.12-192.168.5.150"))
+                        .spec());
+        List<Finding> found = subjects("").stream()
+                .map(node -> find(
+                        NodePreflight.CHECKS.stream()
+                                .map(check -> new Subject(spec, node.node(), node.facts(), ClockReading.DESKTOP)
+                                        .judged(check))
+                                .toList(),
+                        "net.static",
+                        node.node().name()))
+                .toList();
+        assertEquals(
+                List.of(Status.OK, Status.SHOULD_FIX, Status.SHOULD_FIX),
+                found.stream().map(Finding::status).toList());
+        assertEquals(
+                ProblemCode.PREFLIGHT_ADDRESS_IN_DHCP,
+                Objects.requireNonNull(found.get(1).problem()).code());
         assertTrue(found.get(1).accepted(Decisions.NONE.withAccepted(Set.of("node2/net.static"))));
     }
 
     @Test
     void aMachineThatCannotWriteATemporaryFileHasThatOneFinding() throws Exception {
         CommandResult answer = new CommandResult(0, "survey=1\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n", "");
-        RemoteHosts hosts = port(RemoteHosts.class, (name, arguments) -> port(RemoteHost.class, (command, any) -> answer));
-        Report report = new NodePreflight(hosts, port(Network.class, (name, arguments) -> null), Instant::now).inspect(spec());
-        assertEquals(List.of("node1/os.rofs", "node2/os.rofs", "node3/os.rofs"), report.open(Decisions.NONE).stream().map(Finding::id).toList());
+        RemoteHosts hosts =
+                port(RemoteHosts.class, (name, arguments) -> port(RemoteHost.class, (command, any) -> answer));
+        Report report =
+                new NodePreflight(hosts, port(Network.class, (name, arguments) -> null), Instant::now).inspect(spec());
+        assertEquals(
+                List.of("node1/os.rofs", "node2/os.rofs", "node3/os.rofs"),
+                report.open(Decisions.NONE).stream().map(Finding::id).toList());
         assertEquals(3, report.findings().size(), report::toString);
     }
 
     @Test
     void whatWasNotAnsweredIsNotCheckedAndNotFailed() throws ProblemException {
-        assertEquals(Status.NOT_CHECKED, find(findings("res.memory-kib=8119296", "os.swap=0", Duration.ZERO), "res.mem", "node1").status());
+        assertEquals(
+                Status.NOT_CHECKED,
+                find(findings("res.memory-kib=8119296", "os.swap=0", Duration.ZERO), "res.mem", "node1")
+                        .status());
     }
 
     @Test
     void aNodeOfThisClusterIsNotInItsOwnWay() throws ProblemException {
-        String ours = "old.config=home\nold.unit=k3s active\nold.data=server\nnet.port=tcp 6443 k3s\nnet.route=10.42.0.0/24 - cni0\nnet.address=eth0 192.168.5.200/32 static";
-        List<Finding> open = findings("os.swap=0", ours, Duration.ZERO).stream().filter(found -> found.status() != Status.OK).toList();
+        String ours =
+                "old.config=home\nold.unit=k3s active\nold.data=server\nnet.port=tcp 6443 k3s\nnet.route=10.42.0.0/24 - cni0\nnet.address=eth0 192.168.5.200/32 static";
+        List<Finding> open = findings("os.swap=0", ours, Duration.ZERO).stream()
+                .filter(found -> found.status() != Status.OK)
+                .toList();
         assertEquals(List.of(), open);
     }
 
     @Test
     void howOtherHandsSetUpAMachineThatRunsAsksForNoDecision() throws ProblemException {
         NodeSpec node = spec("yes").nodes().getFirst();
-        String answer = HEALTHY.formatted(node.name(), node.address(), "11").replace("os.virt=none", "os.virt=lxc").replace("os.machine=x86_64", "os.machine=armv7l").replace("time.synced=yes", "time.synced=no");
+        String answer = HEALTHY.formatted(node.name(), node.address(), "11")
+                .replace("os.virt=none", "os.virt=lxc")
+                .replace("os.machine=x86_64", "os.machine=armv7l")
+                .replace("time.synced=yes", "time.synced=no");
         Subject subject = new Subject(spec(), node, NodeFacts.parse(node.name(), answer), ClockReading.DESKTOP);
         List<Finding> found = new ArrayList<>(new FleetChecks(List.of(subject)).all());
         NodePreflight.CHECKS.forEach(check -> found.add(subject.judged(check)));
@@ -312,15 +400,28 @@ class PreflightChecksTest {
     @Test
     void agentsDoNotSayWhoseClusterItIs() throws ProblemException {
         List<ClusterDraft.Node> nodes = new ArrayList<>(draft("").nodes().subList(0, 1));
-        IntStream.of(2, 3).forEach(i -> nodes.add(new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
-        ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(draft("").withNodes(nodes)).spec());
+        IntStream.of(2, 3)
+                .forEach(i -> nodes.add(new ClusterDraft.Node(
+                        "node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
+        ClusterSpec spec = Objects.requireNonNull(
+                ClusterDrafts.check(draft("").withNodes(nodes)).spec());
         List<Subject> subjects = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
             String cluster = "old.config=home\nold.authority=" + (node.role() == Role.SERVER ? "new" : "old");
-            subjects.add(new Subject(spec, node, NodeFacts.parse(node.name(), HEALTHY.formatted(node.name(), node.address(), "11").replace("os.swap=0", cluster)), ClockReading.DESKTOP));
+            subjects.add(new Subject(
+                    spec,
+                    node,
+                    NodeFacts.parse(
+                            node.name(),
+                            HEALTHY.formatted(node.name(), node.address(), "11").replace("os.swap=0", cluster)),
+                    ClockReading.DESKTOP));
         }
         List<Finding> found = new FleetChecks(subjects).all();
-        assertEquals(List.of(Status.OK, Status.BLOCKING, Status.BLOCKING), spec.nodes().stream().map(node -> find(found, "old.k3s", node.name()).status()).toList());
+        assertEquals(
+                List.of(Status.OK, Status.BLOCKING, Status.BLOCKING),
+                spec.nodes().stream()
+                        .map(node -> find(found, "old.k3s", node.name()).status())
+                        .toList());
     }
 
     @Test
@@ -328,9 +429,22 @@ class PreflightChecksTest {
         List<Subject> nodes = joiningAtAnOwnAddress();
         List<Finding> found = new ArrayList<>(new FleetChecks(nodes).all());
         nodes.forEach(node -> NodePreflight.CHECKS.forEach(check -> found.add(node.judged(check))));
-        assertEquals(List.of(), found.stream().filter(finding -> finding.check().equals("ip.vip.free")).toList());
-        assertEquals(List.of("-", "-", "-"), found.stream().filter(finding -> finding.check().equals("old.vip")).map(Finding::found).toList());
-        assertEquals(List.of(), found.stream().filter(finding -> finding.status() == Status.BLOCKING).toList());
+        assertEquals(
+                List.of(),
+                found.stream()
+                        .filter(finding -> finding.check().equals("ip.vip.free"))
+                        .toList());
+        assertEquals(
+                List.of("-", "-", "-"),
+                found.stream()
+                        .filter(finding -> finding.check().equals("old.vip"))
+                        .map(Finding::found)
+                        .toList());
+        assertEquals(
+                List.of(),
+                found.stream()
+                        .filter(finding -> finding.status() == Status.BLOCKING)
+                        .toList());
     }
 
     /** A third machine that is to join two of other hands, whose API is at the second one's own address. */
@@ -339,14 +453,30 @@ class PreflightChecksTest {
         ClusterDraft.Network lan = draft.network();
         List<ClusterDraft.Node> nodes = new ArrayList<>(draft.nodes());
         nodes.set(2, new ClusterDraft.Node("node3", "192.168.5.13", "", "agent", "", ClusterDraft.Ssh.empty()));
-        ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(draft.withNodes(nodes).withNetwork(
-                new ClusterDraft.Network(lan.subnet(), lan.gateway(), lan.dns(), lan.dhcp(), "192.168.5.12", lan.pool(), lan.traefik(), ""))).spec());
+        ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(draft.withNodes(nodes)
+                        .withNetwork(new ClusterDraft.Network(
+                                lan.subnet(),
+                                lan.gateway(),
+                                lan.dns(),
+                                lan.dhcp(),
+                                "192.168.5.12",
+                                lan.pool(),
+                                lan.traefik(),
+                                "")))
+                .spec());
         List<Subject> subjects = subjects("");
-        return IntStream.range(0, 3).mapToObj(i -> new Subject(spec, spec.nodes().get(i), subjects.get(i).facts(), ClockReading.DESKTOP)).toList();
+        return IntStream.range(0, 3)
+                .mapToObj(i ->
+                        new Subject(spec, spec.nodes().get(i), subjects.get(i).facts(), ClockReading.DESKTOP))
+                .toList();
     }
 
     private static Finding find(List<Finding> findings, String check, String node) {
-        return findings.stream().filter(finding -> finding.check().equals(check) && finding.node().equals(node)).findFirst().orElseThrow();
+        return findings.stream()
+                .filter(finding ->
+                        finding.check().equals(check) && finding.node().equals(node))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Three machines, the first with one line changed and its clock off. */
@@ -354,10 +484,15 @@ class PreflightChecksTest {
         ClusterSpec spec = spec();
         List<Subject> subjects = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
-            String answer = HEALTHY.formatted(node.name(), node.address(), node.address().toString().substring(10));
+            String answer = HEALTHY.formatted(
+                    node.name(), node.address(), node.address().toString().substring(10));
             boolean first = subjects.isEmpty();
             assertTrue(!first || answer.contains(right), right);
-            subjects.add(new Subject(spec, node, NodeFacts.parse(node.name(), first ? answer.replace(right, wrong) : answer), first ? new ClockReading(clock, Duration.ZERO) : ClockReading.DESKTOP));
+            subjects.add(new Subject(
+                    spec,
+                    node,
+                    NodeFacts.parse(node.name(), first ? answer.replace(right, wrong) : answer),
+                    first ? new ClockReading(clock, Duration.ZERO) : ClockReading.DESKTOP));
         }
         List<Finding> findings = new ArrayList<>(new FleetChecks(subjects).all());
         for (Subject subject : subjects) {
@@ -371,19 +506,35 @@ class PreflightChecksTest {
         ClusterSpec spec = spec();
         List<Subject> subjects = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
-            String answer = HEALTHY.formatted(node.name(), node.address(), node.address().toString().substring(10));
+            String answer = HEALTHY.formatted(
+                    node.name(), node.address(), node.address().toString().substring(10));
             boolean extra = subjects.size() == 1 && !more.isEmpty();
-            subjects.add(new Subject(spec, node, NodeFacts.parse(node.name(), extra ? answer.replace("os.swap=0", more) : answer), ClockReading.DESKTOP));
+            subjects.add(new Subject(
+                    spec,
+                    node,
+                    NodeFacts.parse(node.name(), extra ? answer.replace("os.swap=0", more) : answer),
+                    ClockReading.DESKTOP));
         }
         return subjects;
     }
 
     private static ClusterDraft draft(String adopted) {
         List<ClusterDraft.Node> nodes = IntStream.rangeClosed(1, 3)
-                .mapToObj(i -> new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty(), adopted)).toList();
-        return ClusterDraft.empty().withName("home").withNodes(nodes)
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "192.168.5.100-192.168.5.150", "192.168.5.200",
-                        "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
+                .mapToObj(i -> new ClusterDraft.Node(
+                        "node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty(), adopted))
+                .toList();
+        return ClusterDraft.empty()
+                .withName("home")
+                .withNodes(nodes)
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "192.168.5.100-192.168.5.150",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
                 .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
     }
 

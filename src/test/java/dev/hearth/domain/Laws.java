@@ -4,7 +4,9 @@ package dev.hearth.domain;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Runs a law over random cases. The failure names the seed; {@code -Dseed=N} starts there, so that N is the first case. */
+/**
+ * Runs a law over random cases. The failure names the seed; {@code -Dseed=N} starts there, so that N is the first case.
+ */
 public final class Laws {
     private static final long FIRST_SEED = Long.getLong("seed", 20_261_122);
 

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the engine itself costs a step: steps that do nothing, eight at a time or in one chain; the best of five. Prints, asserts no times. */
+/**
+ * What the engine itself costs a step: steps that do nothing, eight at a time or in one chain; the best of five.
+ * Prints, asserts no times.
+ */
 @Tag("bench")
 class EngineBenchTest {
     private static final int ROUNDS = 5;
@@ -50,8 +53,11 @@ class EngineBenchTest {
             Plan plan = plan(size, lanes, acting);
             Journal journal = journals.open();
             long start = System.nanoTime();
-            assertEquals(Event.Outcome.READY, new Engine(Clock.system(), new Limits(lanes, Limits.usual().grace()))
-                    .start(plan, Event.Mode.APPLY, journal, entry -> {}, line -> {}).await());
+            assertEquals(
+                    Event.Outcome.READY,
+                    new Engine(Clock.system(), new Limits(lanes, Limits.usual().grace()))
+                            .start(plan, Event.Mode.APPLY, journal, entry -> {}, line -> {})
+                            .await());
             best = Math.min(best, (System.nanoTime() - start) / 1e6 / size);
             if (journal instanceof AutoCloseable open) {
                 open.close();
@@ -94,8 +100,18 @@ class EngineBenchTest {
                 for (boolean acting : new boolean[] {false, true}) {
                     double memory = run(size, lanes, acting, MemoryJournal::new);
                     double file = run(size, lanes, acting, disk);
-                    System.out.printf(Locale.ROOT, "%6d steps, %d at a time, that %-9s: %.4f ms a step with the journal in memory, %.4f ms on the disk; "
-                            + "bare threads %.4f ms (%.0fx, %.0fx)%n", size, lanes, acting ? "act" : "only look", memory, file, bare, memory / bare, file / bare);
+                    System.out.printf(
+                            Locale.ROOT,
+                            "%6d steps, %d at a time, that %-9s: %.4f ms a step with the journal in memory, %.4f ms on the disk; "
+                                    + "bare threads %.4f ms (%.0fx, %.0fx)%n",
+                            size,
+                            lanes,
+                            acting ? "act" : "only look",
+                            memory,
+                            file,
+                            bare,
+                            memory / bare,
+                            file / bare);
                 }
             }
         }

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-/** Graphs by chance: wide, deep, bushy; hard, guidance and settled edges; some locks. The same seed gives the same graph. */
+/**
+ * Graphs by chance: wide, deep, bushy; hard, guidance and settled edges; some locks. The same seed gives the same
+ * graph.
+ */
 public final class RandomPlans {
     private RandomPlans() {}
 
@@ -26,11 +29,12 @@ public final class RandomPlans {
             List<Edge> edges = new ArrayList<>();
             for (int n = random.nextInt(most + 1); i > 0 && n > 0; n--) {
                 StepId on = id(Math.max(0, i - 1 - random.nextInt(reach)));
-                edges.add(switch (random.nextInt(6)) {
-                    case 0 -> Edge.guidance(on, "test");
-                    case 1 -> Edge.settled(on, "test");
-                    default -> Edge.hard(on, "test");
-                });
+                edges.add(
+                        switch (random.nextInt(6)) {
+                            case 0 -> Edge.guidance(on, "test");
+                            case 1 -> Edge.settled(on, "test");
+                            default -> Edge.hard(on, "test");
+                        });
             }
             Set<Lock> held = new HashSet<>();
             for (int n = 0; n < locks; n++) {
@@ -38,7 +42,8 @@ public final class RandomPlans {
                     held.add(Lock.node("n" + random.nextInt(5)));
                 }
             }
-            Patience patience = new Patience("world", Duration.ofMillis(500), Duration.ofSeconds(random.nextInt(90)), Duration.ofSeconds(10), 3);
+            Patience patience = new Patience(
+                    "world", Duration.ofMillis(500), Duration.ofSeconds(random.nextInt(90)), Duration.ofSeconds(10), 3);
             infos.add(new StepInfo(id(i), "test", null, edges, held, patience));
         }
         return infos;

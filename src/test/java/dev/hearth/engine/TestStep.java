@@ -29,7 +29,13 @@ public record TestStep(StepInfo info, Look look, Act deed) implements Step {
     }
 
     public static StepInfo info(String id, String... after) {
-        return new StepInfo(StepId.of(id), "test", null, Stream.of(after).map(on -> Edge.hard(StepId.of(on), "test")).toList(), Set.of(), patience());
+        return new StepInfo(
+                StepId.of(id),
+                "test",
+                null,
+                Stream.of(after).map(on -> Edge.hard(StepId.of(on), "test")).toList(),
+                Set.of(),
+                patience());
     }
 
     public static Patience patience() {
@@ -44,7 +50,10 @@ public record TestStep(StepInfo info, Look look, Act deed) implements Step {
     /** Needed until it has acted. */
     public static TestStep acting(String id, String... after) {
         boolean[] done = new boolean[1];
-        return new TestStep(info(id, after), context -> done[0] ? Probe.satisfied("made") : Probe.needed("missing"), context -> done[0] = true);
+        return new TestStep(
+                info(id, after),
+                context -> done[0] ? Probe.satisfied("made") : Probe.needed("missing"),
+                context -> done[0] = true);
     }
 
     public static TestStep of(String id, Look look, Act act, String... after) {
@@ -52,7 +61,8 @@ public record TestStep(StepInfo info, Look look, Act deed) implements Step {
     }
 
     public TestStep locking(Lock... locks) {
-        return with(new StepInfo(info.id(), info.component(), info.node(), info.edges(), Set.of(locks), info.patience()));
+        return with(
+                new StepInfo(info.id(), info.component(), info.node(), info.edges(), Set.of(locks), info.patience()));
     }
 
     public TestStep patient(Patience patience) {

@@ -21,7 +21,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The main path on real machines: built, left alone, cut, killed, grown. The order matters: each part begins where the last ended. */
+/**
+ * The main path on real machines: built, left alone, cut, killed, grown. The order matters: each part begins where the
+ * last ended.
+ */
 @Tag("lab")
 @ExtendWith(KeepNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -64,7 +67,10 @@ class BootstrapLabTest {
         assertMembers(3);
         Lab.until("the API at the shared address", () -> Lab.pings(VIP));
         assertTrue(Files.readString(hearth.kubeconfig()).contains("https://" + VIP + ":6443"));
-        assertEquals("rw-------", java.nio.file.attribute.PosixFilePermissions.toString(Files.getPosixFilePermissions(hearth.kubeconfig())));
+        assertEquals(
+                "rw-------",
+                java.nio.file.attribute.PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(hearth.kubeconfig())));
     }
 
     @Test
@@ -82,7 +88,11 @@ class BootstrapLabTest {
     @Test
     @Order(3)
     void aServerWhoseCertificatesEndSoonIsRestartedAlone() throws Exception {
-        Lab.lab("ssh", "node2", OldCertificate.script(TLS + "client-admin", TLS + "client-ca", Duration.ofDays(335), Duration.ofDays(30)));
+        Lab.lab(
+                "ssh",
+                "node2",
+                OldCertificate.script(
+                        TLS + "client-admin", TLS + "client-ca", Duration.ofDays(335), Duration.ofDays(30)));
         Map<String, String> before = starts(3);
         HearthAtDesk.Ended ended = hearth.run("apply");
         assertEquals(0, ended.exitCode(), ended.output());
@@ -91,7 +101,11 @@ class BootstrapLabTest {
         Map<String, String> after = starts(3);
         assertNotEquals(before.remove("node2"), after.remove("node2"));
         assertEquals(before, after);
-        Lab.lab("ssh", "node2", "openssl x509 -noout -checkend " + Duration.ofDays(360).toSeconds() + " -in " + TLS + "client-admin.crt");
+        Lab.lab(
+                "ssh",
+                "node2",
+                "openssl x509 -noout -checkend " + Duration.ofDays(360).toSeconds() + " -in " + TLS
+                        + "client-admin.crt");
         System.out.printf("lab: a server's certificates renewed %.1f s%n", ended.seconds());
     }
 
@@ -99,10 +113,20 @@ class BootstrapLabTest {
     @Test
     @Order(4)
     void aKubeconfigThatHasEndedIsFetchedAnew() throws Exception {
-        String copy = "set -eu; cp " + TLS + "client-admin.crt /run/old.crt; cp " + TLS + "client-admin.key /run/old.key\n";
-        String old = Lab.lab("ssh", "node1", copy + OldCertificate.script("/run/old", TLS + "client-ca", Duration.ofDays(366), Duration.ofDays(-1)) + "base64 -w0 /run/old.crt; rm /run/old.*").strip();
+        String copy =
+                "set -eu; cp " + TLS + "client-admin.crt /run/old.crt; cp " + TLS + "client-admin.key /run/old.key\n";
+        String old = Lab.lab(
+                        "ssh",
+                        "node1",
+                        copy
+                                + OldCertificate.script(
+                                        "/run/old", TLS + "client-ca", Duration.ofDays(366), Duration.ofDays(-1))
+                                + "base64 -w0 /run/old.crt; rm /run/old.*")
+                .strip();
         String kubeconfig = Files.readString(hearth.kubeconfig());
-        Files.writeString(hearth.kubeconfig(), kubeconfig.replaceFirst("client-certificate-data: .*", "client-certificate-data: " + old));
+        Files.writeString(
+                hearth.kubeconfig(),
+                kubeconfig.replaceFirst("client-certificate-data: .*", "client-certificate-data: " + old));
         forgetHostKeys();
         HearthAtDesk.Ended ended = hearth.run("status", "--accept-new-host-keys");
         assertEquals(0, ended.exitCode(), ended.output());
@@ -112,7 +136,16 @@ class BootstrapLabTest {
     @Test
     @Order(5)
     void theApiAnswersAgainWhenTheHolderOfTheVipLosesPower() {
-        String holder = Lab.kubectl(hearth.kubeconfig(), "-n", "kube-system", "get", "lease", "plndr-cp-lock", "-o", "jsonpath={.spec.holderIdentity}").strip();
+        String holder = Lab.kubectl(
+                        hearth.kubeconfig(),
+                        "-n",
+                        "kube-system",
+                        "get",
+                        "lease",
+                        "plndr-cp-lock",
+                        "-o",
+                        "jsonpath={.spec.holderIdentity}")
+                .strip();
         Lab.lab("cut", holder);
         double seconds = Lab.until("the API at the VIP after " + holder + " was cut", () -> Lab.pings(VIP));
         System.out.printf("lab: VIP answers %.1f s after the cut of %s%n", seconds, holder);
@@ -153,11 +186,15 @@ class BootstrapLabTest {
         Lab.fresh(3);
         forgetHostKeys();
         String registry = "[\"http://192.168.5.1:5000\"]";
-        hearth.plan(3, "mirror: http://192.168.5.1:8080/", "registries: {docker.io: " + registry + ", ghcr.io: " + registry + "}");
+        hearth.plan(
+                3,
+                "mirror: http://192.168.5.1:8080/",
+                "registries: {docker.io: " + registry + ", ghcr.io: " + registry + "}");
         HearthAtDesk.Ended ended = hearth.run("apply");
         assertEquals(0, ended.exitCode(), ended.output());
         assertMembers(3);
-        assertTrue(Lab.lab("ssh", "node2", "cat /etc/rancher/k3s/registries.yaml").contains("http://192.168.5.1:5000"));
+        assertTrue(
+                Lab.lab("ssh", "node2", "cat /etc/rancher/k3s/registries.yaml").contains("http://192.168.5.1:5000"));
     }
 
     /** New machines have new keys; a user would compare and pin them again. */
@@ -180,7 +217,11 @@ class BootstrapLabTest {
     /** Name, Ready and EtcdIsVoter of each node, through the VIP. */
     private static String members() {
         try {
-            return Lab.kubectl(hearth.kubeconfig(), "get", "nodes", "-o",
+            return Lab.kubectl(
+                    hearth.kubeconfig(),
+                    "get",
+                    "nodes",
+                    "-o",
                     "jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=='Ready')].status} {.status.conditions[?(@.type=='EtcdIsVoter')].status}{'\\n'}{end}");
         } catch (AssertionError unreachable) {
             return unreachable.getMessage();
@@ -190,7 +231,9 @@ class BootstrapLabTest {
     private static Map<String, String> starts(int count) {
         Map<String, String> starts = new TreeMap<>();
         for (int i = 1; i <= count; i++) {
-            starts.put("node" + i, Lab.lab("ssh", "node" + i, "systemctl show -p ActiveEnterTimestampMonotonic,InvocationID k3s"));
+            starts.put(
+                    "node" + i,
+                    Lab.lab("ssh", "node" + i, "systemctl show -p ActiveEnterTimestampMonotonic,InvocationID k3s"));
         }
         return starts;
     }

@@ -6,9 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The join of the lab's {@code bare} script, command for command, into a cluster that Hearth built: so both ways can be measured on the same one. */
+/**
+ * The join of the lab's {@code bare} script, command for command, into a cluster that Hearth built: so both ways can be
+ * measured on the same one.
+ */
 final class ByHand {
-    /** $1 the lab's folder, $2 its state, $3 the kubeconfig, $4 a file with the settings. As root without sudo, and with k3s at hand. */
+    /**
+     * $1 the lab's folder, $2 its state, $3 the kubeconfig, $4 a file with the settings. As root without sudo, and with
+     * k3s at hand.
+     */
     private static final String JOIN = """
             set -euo pipefail
             here=$1 state=$2 kubeconfig=$3
@@ -30,10 +36,22 @@ final class ByHand {
      * @return seconds until it is Ready and votes
      */
     static double join(Path kubeconfig) throws IOException {
-        Path settings = Files.writeString(kubeconfig.resolveSibling("node3.yaml"),
-                Lab.lab("ssh", "node2", "sed -e '/^node-name:/s/node2/node3/' -e 's/192.168.5.12/192.168.5.13/' /etc/rancher/k3s/config.yaml"));
+        Path settings = Files.writeString(
+                kubeconfig.resolveSibling("node3.yaml"),
+                Lab.lab(
+                        "ssh",
+                        "node2",
+                        "sed -e '/^node-name:/s/node2/node3/' -e 's/192.168.5.12/192.168.5.13/' /etc/rancher/k3s/config.yaml"));
         long start = System.nanoTime();
-        Lab.done(List.of("bash", "-c", JOIN, "join", Lab.FOLDER.toString(), Lab.STATE.toString(), kubeconfig.toString(), settings.toString()));
+        Lab.done(List.of(
+                "bash",
+                "-c",
+                JOIN,
+                "join",
+                Lab.FOLDER.toString(),
+                Lab.STATE.toString(),
+                kubeconfig.toString(),
+                settings.toString()));
         return (System.nanoTime() - start) / 1e9;
     }
 }

@@ -34,7 +34,8 @@ class ExportLabTest {
         System.out.printf("lab: three servers by the exported script %.1f s%n", built.seconds());
         HearthAtDesk.Ended ended = hearth.run("apply");
         assertEquals(0, ended.exitCode(), ended.output());
-        assertTrue(ended.acted().stream().allMatch(line -> line.contains("\"step\":\"desktop/download-")), ended.output());
+        assertTrue(
+                ended.acted().stream().allMatch(line -> line.contains("\"step\":\"desktop/download-")), ended.output());
         HearthAtDesk.Ended again = hearth.script(script, SUDO);
         assertEquals(0, again.exitCode(), again.output());
         assertEquals(List.of(), hearth.run("apply").acted(), Files.readString(script));

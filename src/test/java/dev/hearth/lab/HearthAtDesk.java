@@ -28,6 +28,7 @@ final class HearthAtDesk {
     private final Path secrets;
     /** By the last byte: the shared address, and the machines' that are not at the lab's. */
     private int vip = 200;
+
     private final Map<Integer, Integer> moved = new TreeMap<>();
 
     HearthAtDesk(Path folder) throws IOException {
@@ -49,7 +50,11 @@ final class HearthAtDesk {
 
     /** Gives a machine another address, as a router does: plans that are written from now on have it. */
     void move(int node, int address) {
-        Lab.lab("ssh", "node" + node, "systemd-run -q sh -c 'sleep 1; ip addr flush dev eth0; ip addr add 192.168.5." + address + "/24 dev eth0; ip route add default via 192.168.5.1; systemctl restart --no-block k3s'");
+        Lab.lab(
+                "ssh",
+                "node" + node,
+                "systemd-run -q sh -c 'sleep 1; ip addr flush dev eth0; ip addr add 192.168.5." + address
+                        + "/24 dev eth0; ip route add default via 192.168.5.1; systemctl restart --no-block k3s'");
         moved.put(node, address);
     }
 
@@ -68,8 +73,12 @@ final class HearthAtDesk {
      */
     void plan(int nodes, String sections, List<String> advanced) throws IOException {
         // of the one that may be added later, too
-        String accepted = IntStream.rangeClosed(1, nodes + 1).mapToObj(i -> "  - node" + i + "/os.virt\n  - node" + i + "/time.sync\n").collect(Collectors.joining());
-        String rows = IntStream.rangeClosed(1, nodes).mapToObj(i -> "  - {name: node" + i + ", host: 192.168.5." + moved.getOrDefault(i, 10 + i) + "}\n").collect(Collectors.joining());
+        String accepted = IntStream.rangeClosed(1, nodes + 1)
+                .mapToObj(i -> "  - node" + i + "/os.virt\n  - node" + i + "/time.sync\n")
+                .collect(Collectors.joining());
+        String rows = IntStream.rangeClosed(1, nodes)
+                .mapToObj(i -> "  - {name: node" + i + ", host: 192.168.5." + moved.getOrDefault(i, 10 + i) + "}\n")
+                .collect(Collectors.joining());
         Files.writeString(plan, """
                 schema: 1
                 name: home
@@ -88,13 +97,31 @@ final class HearthAtDesk {
                 nodes:
                 %sadvanced:
                 %saccepted:
-                %s""".formatted(sections, vip, Lab.STATE.resolve("id_ed25519"), rows, advanced.stream().map(line -> "  " + line + "\n").collect(Collectors.joining()), accepted));
+                %s""".formatted(
+                        sections,
+                        vip,
+                        Lab.STATE.resolve("id_ed25519"),
+                        rows,
+                        advanced.stream().map(line -> "  " + line + "\n").collect(Collectors.joining()),
+                        accepted));
     }
 
     /** A plan of a cluster that other hands made, for two machines that run and a third to come. */
     Ended adopt(String server, String releases) throws IOException, InterruptedException {
-        Ended ended = run("adopt", "--name", "home", "--host", server, "--user", "homelab", "--key", Lab.STATE.resolve("id_ed25519").toString());
-        Files.writeString(plan, "advanced: {" + releases + "}\naccepted: [node3/os.virt, node3/time.sync]\n", StandardOpenOption.APPEND);
+        Ended ended = run(
+                "adopt",
+                "--name",
+                "home",
+                "--host",
+                server,
+                "--user",
+                "homelab",
+                "--key",
+                Lab.STATE.resolve("id_ed25519").toString());
+        Files.writeString(
+                plan,
+                "advanced: {" + releases + "}\naccepted: [node3/os.virt, node3/time.sync]\n",
+                StandardOpenOption.APPEND);
         return ended;
     }
 
@@ -116,20 +143,38 @@ final class HearthAtDesk {
         }
         words.addAll(List.of(more));
         return Lab.atDesk(
-                Map.of("XDG_CONFIG_HOME", folder.resolve("config").toString(), "XDG_DATA_HOME", folder.resolve("data").toString(),
-                        "XDG_CACHE_HOME", folder.resolve("cache").toString(), "XDG_STATE_HOME", folder.resolve("state").toString()),
-                output, words);
+                Map.of(
+                        "XDG_CONFIG_HOME",
+                        folder.resolve("config").toString(),
+                        "XDG_DATA_HOME",
+                        folder.resolve("data").toString(),
+                        "XDG_CACHE_HOME",
+                        folder.resolve("cache").toString(),
+                        "XDG_STATE_HOME",
+                        folder.resolve("state").toString()),
+                output,
+                words);
     }
 
     /** The classes that were just compiled, or with {@code -Dhearth.program=FILE} one that is installed. */
     private static List<String> program() {
-        List<String> trust = List.of("-Djavax.net.ssl.trustStore=" + Lab.STATE.resolve("world/truststore.p12"), "-Djavax.net.ssl.trustStorePassword=changeit");
+        List<String> trust = List.of(
+                "-Djavax.net.ssl.trustStore=" + Lab.STATE.resolve("world/truststore.p12"),
+                "-Djavax.net.ssl.trustStorePassword=changeit");
         String installed = System.getProperty("hearth.program");
         if (installed != null) {
-            return List.of("env", "JAVA_TOOL_OPTIONS=" + String.join(" ", trust), Path.of(installed).toAbsolutePath().toString());
+            return List.of(
+                    "env",
+                    "JAVA_TOOL_OPTIONS=" + String.join(" ", trust),
+                    Path.of(installed).toAbsolutePath().toString());
         }
-        return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), trust.getFirst(), trust.getLast(),
-                "-cp", System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")), "dev.hearth.Launcher");
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                trust.getFirst(),
+                trust.getLast(),
+                "-cp",
+                System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+                "dev.hearth.Launcher");
     }
 
     /**
@@ -145,7 +190,10 @@ final class HearthAtDesk {
 
     private static boolean acts(String step, Path output) {
         try {
-            return Files.readString(output).lines().anyMatch(line -> line.contains("\"event\":\"step-acting\"") && line.contains("\"step\":\"" + step));
+            return Files.readString(output)
+                    .lines()
+                    .anyMatch(
+                            line -> line.contains("\"event\":\"step-acting\"") && line.contains("\"step\":\"" + step));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -157,10 +205,16 @@ final class HearthAtDesk {
         return ended(command, start(command, output, more), output);
     }
 
-    /** Runs a script that was exported, as a user of the desk whose keyboard says {@code typed} and whose curl trusts the played internet. */
+    /**
+     * Runs a script that was exported, as a user of the desk whose keyboard says {@code typed} and whose curl trusts
+     * the played internet.
+     */
     Ended script(Path script, String typed) throws IOException, InterruptedException {
         Path output = Files.createTempFile(folder, "script", ".log");
-        Process process = Lab.atDesk(Map.of("CURL_CA_BUNDLE", Lab.STATE.resolve("world/tls.crt").toString()), output, List.of("bash", script.toString()));
+        Process process = Lab.atDesk(
+                Map.of("CURL_CA_BUNDLE", Lab.STATE.resolve("world/tls.crt").toString()),
+                output,
+                List.of("bash", script.toString()));
         try (Writer keyboard = process.outputWriter()) {
             keyboard.write(typed);
         }
@@ -181,29 +235,56 @@ final class HearthAtDesk {
     record Ended(int exitCode, String output, double seconds) {
         /** Codes of the problems that steps failed with. */
         List<String> failures() {
-            return output.lines().filter(line -> line.contains("\"event\":\"step-failed\"")).map(line -> line.replaceAll(".*\"code\":\"([^\"]*)\".*", "$1")).toList();
+            return output.lines()
+                    .filter(line -> line.contains("\"event\":\"step-failed\""))
+                    .map(line -> line.replaceAll(".*\"code\":\"([^\"]*)\".*", "$1"))
+                    .toList();
         }
 
-        /** Wall clock of its last run, from the first look at the machines to the proof: in the window, all that follows the review. */
+        /**
+         * Wall clock of its last run, from the first look at the machines to the proof: in the window, all that follows
+         * the review.
+         */
         double secondsOfRun() {
-            return Duration.parse(Pattern.compile("\"event\":\"run-ended\".*\"took\":\"([^\"]*)\"").matcher(output).results().toList().getLast().group(1)).toMillis() / 1e3;
+            return Duration.parse(Pattern.compile("\"event\":\"run-ended\".*\"took\":\"([^\"]*)\"")
+                                    .matcher(output)
+                                    .results()
+                                    .toList()
+                                    .getLast()
+                                    .group(1))
+                            .toMillis()
+                    / 1e3;
         }
 
         /** Where the time went: the steps that took longest, each with its seconds. */
         List<String> slowest(int count) {
             Pattern done = Pattern.compile("\"step\":\"([^\"]*)\".*\"took\":\"([^\"]*)\"");
-            return done.matcher(output).results().sorted(Comparator.comparing((MatchResult found) -> Duration.parse(found.group(2))).reversed()).limit(count)
-                    .map(found -> "%s %.1f s".formatted(found.group(1), Duration.parse(found.group(2)).toMillis() / 1e3)).toList();
+            return done.matcher(output)
+                    .results()
+                    .sorted(Comparator.comparing((MatchResult found) -> Duration.parse(found.group(2)))
+                            .reversed())
+                    .limit(count)
+                    .map(found -> "%s %.1f s"
+                            .formatted(
+                                    found.group(1),
+                                    Duration.parse(found.group(2)).toMillis() / 1e3))
+                    .toList();
         }
 
         /** The step that began to act last. */
         String lastActing() {
-            return Pattern.compile("\"event\":\"step-acting\",\"step\":\"([^\"]*)\"").matcher(output).results().map(found -> found.group(1)).reduce("none", (before, later) -> later);
+            return Pattern.compile("\"event\":\"step-acting\",\"step\":\"([^\"]*)\"")
+                    .matcher(output)
+                    .results()
+                    .map(found -> found.group(1))
+                    .reduce("none", (before, later) -> later);
         }
 
         /** Steps that changed something; one that only waits says that it acts, too, without changes. */
         List<String> acted() {
-            return output.lines().filter(line -> line.contains("\"event\":\"step-acting\"") && line.contains("\"changes\":[{")).toList();
+            return output.lines()
+                    .filter(line -> line.contains("\"event\":\"step-acting\"") && line.contains("\"changes\":[{"))
+                    .toList();
         }
     }
 }

@@ -14,15 +14,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a third server's join costs by Hearth and by hand: on one cluster, in turns, a fresh machine each time. Prints figures and asserts none
- * of them. {@code -Dhearth.joins=10} for more of each.
+ * What a third server's join costs by Hearth and by hand: on one cluster, in turns, a fresh machine each time. Prints
+ * figures and asserts none of them. {@code -Dhearth.joins=10} for more of each.
  */
 @Tag("lab")
 @ExtendWith(KeepNodeLogs.class)
 class JoinLabTest {
     private static final int JOINS = Integer.getInteger("hearth.joins", 2);
-    /** The lab's k3s promotes learners and names voters at this beat: a join that always began at the same point of it would be lucky every time, or never. */
+    /**
+     * The lab's k3s promotes learners and names voters at this beat: a join that always began at the same point of it
+     * would be lucky every time, or never.
+     */
     private static final int BEAT_MILLIS = 5_000;
+
     private static final List<String> OTHERS = List.of("node1", "node2");
 
     private final Seconds byHand = new Seconds();
@@ -59,7 +63,8 @@ class JoinLabTest {
     }
 
     private void byHearth(HearthAtDesk hearth) throws Exception {
-        HearthAtDesk.Ended ended = hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13", "--host-key", "node3=" + Lab.hostKey("node3"));
+        HearthAtDesk.Ended ended = hearth.run(
+                "add-node", "--name", "node3", "--host", "192.168.5.13", "--host-key", "node3=" + Lab.hostKey("node3"));
         assertEquals(0, ended.exitCode(), ended.output());
         run.add(ended.secondsOfRun());
         command.add(ended.seconds());
@@ -68,10 +73,14 @@ class JoinLabTest {
 
     /** Two servers as before, and an empty third machine. */
     private static void leave(Path kubeconfig) {
-        Lab.lab("ssh", "node3", "mkdir -p /run/systemd/system/k3s.service.d; printf '[Service]\\nRestart=no\\n' > /run/systemd/system/k3s.service.d/once.conf; systemctl daemon-reload");
+        Lab.lab(
+                "ssh",
+                "node3",
+                "mkdir -p /run/systemd/system/k3s.service.d; printf '[Service]\\nRestart=no\\n' > /run/systemd/system/k3s.service.d/once.conf; systemctl daemon-reload");
         Lab.kubectl(kubeconfig, "delete", "node", "node3");
         Lab.wipe("node3");
-        Lab.kubectl(kubeconfig, "-n", "kube-system", "delete", "secret", "node3.node-password.k3s", "--ignore-not-found");
+        Lab.kubectl(
+                kubeconfig, "-n", "kube-system", "delete", "secret", "node3.node-password.k3s", "--ignore-not-found");
         Lab.kubectl(kubeconfig, "delete", "pods", "-A", "--field-selector=spec.nodeName=node3", "--force");
     }
 
@@ -92,12 +101,23 @@ class JoinLabTest {
         }
 
         String against(Seconds other) {
-            return String.format(Locale.ROOT, "%.2f times by medians, %.2f by means; %s", median() / other.median(), mean() / other.mean(), this);
+            return String.format(
+                    Locale.ROOT,
+                    "%.2f times by medians, %.2f by means; %s",
+                    median() / other.median(),
+                    mean() / other.mean(),
+                    this);
         }
 
         @Override
         public String toString() {
-            return String.format(Locale.ROOT, "median %.1f s of %s", median(), all.stream().map(each -> String.format(Locale.ROOT, "%.1f", each)).toList());
+            return String.format(
+                    Locale.ROOT,
+                    "median %.1f s of %s",
+                    median(),
+                    all.stream()
+                            .map(each -> String.format(Locale.ROOT, "%.1f", each))
+                            .toList());
         }
     }
 }

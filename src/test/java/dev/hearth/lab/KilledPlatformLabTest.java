@@ -15,15 +15,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole platform by a Hearth that is killed again and again: what stands in the end is what one makes that nobody disturbs.
- * {@code -Dhearth.seed=N} for the same moments again.
+ * The whole platform by a Hearth that is killed again and again: what stands in the end is what one makes that nobody
+ * disturbs. {@code -Dhearth.seed=N} for the same moments again.
  */
 @Tag("lab")
 @ExtendWith(KeepNodeLogs.class)
 class KilledPlatformLabTest {
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
     private static final int KILLS = 30;
-    /** From its first act on, in milliseconds; a fourth of it on average. With half of it, the kills are used up before Traefik and Argo CD. */
+    /**
+     * From its first act on, in milliseconds; a fourth of it on average. With half of it, the kills are used up before
+     * Traefik and Argo CD.
+     */
     private static final int LONGEST = 30_000;
 
     @TempDir
@@ -38,7 +41,7 @@ class KilledPlatformLabTest {
         HearthAtDesk.Ended whole = undisturbed.run("apply");
         assertEquals(0, whole.exitCode(), whole.output());
         Map<String, String> objects = Inventory.of(undisturbed.kubeconfig());
-        for (int killed = 0; killed < KILLS;) {
+        for (int killed = 0; killed < KILLS; ) {
             HearthAtDesk disturbed = bare("after-" + killed);
             while (killed < KILLS && !ends(disturbed, random)) {
                 killed++;
@@ -46,12 +49,17 @@ class KilledPlatformLabTest {
             HearthAtDesk.Ended last = disturbed.run("apply");
             assertEquals(0, last.exitCode(), last.output());
             assertEquals(List.of(), disturbed.run("apply").acted());
-            assertEquals(String.join("\n", objects.values()), String.join("\n", Inventory.of(disturbed.kubeconfig()).values()));
+            assertEquals(
+                    String.join("\n", objects.values()),
+                    String.join("\n", Inventory.of(disturbed.kubeconfig()).values()));
             System.out.println("lab: killed " + killed + " times so far; the same " + objects.size() + " objects");
         }
     }
 
-    /** Whether it came to its end before it was killed, which has to be a good one; it has done something by then, or there would be no end. */
+    /**
+     * Whether it came to its end before it was killed, which has to be a good one; it has done something by then, or
+     * there would be no end.
+     */
     private boolean ends(HearthAtDesk hearth, Random random) throws Exception {
         Path output = folder.resolve("killed.log");
         Process process = hearth.start("apply", output);
@@ -61,7 +69,8 @@ class KilledPlatformLabTest {
             return true;
         }
         process.destroyForcibly().waitFor();
-        System.out.println("lab: killed in " + new HearthAtDesk.Ended(process.exitValue(), Files.readString(output), 0).lastActing());
+        System.out.println("lab: killed in "
+                + new HearthAtDesk.Ended(process.exitValue(), Files.readString(output), 0).lastActing());
         return false;
     }
 

@@ -17,7 +17,10 @@ final class Lab {
     static final Path STATE = Path.of(System.getenv().getOrDefault("HEARTH_LAB", "/var/tmp/hearth-lab"));
     /** Longer than anything takes that does not hang, on the slowest machine so far: no test here is about speed. */
     static final Duration HANGS = Duration.ofMinutes(20);
-    static final Path FOLDER = Path.of(System.getProperty("hearth.lab", "../shared/lab")).toAbsolutePath().normalize();
+
+    static final Path FOLDER = Path.of(System.getProperty("hearth.lab", "../shared/lab"))
+            .toAbsolutePath()
+            .normalize();
 
     private Lab() {}
 
@@ -51,7 +54,8 @@ final class Lab {
 
     /** Its fingerprint, as somebody at the machine reads it. */
     static String hostKey(String node) {
-        return lab("ssh", node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub").split(" ")[1];
+        return lab("ssh", node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub")
+                .split(" ")[1];
     }
 
     /** A cluster by hand, on as many machines; says how long each part took. */
@@ -66,20 +70,40 @@ final class Lab {
 
     /** At the desk, where Hearth runs. */
     static Process atDesk(Map<String, String> environment, Path output, List<String> words) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command(List.of(FOLDER.resolve("lab").toString(), "exec"), words.toArray(String[]::new)));
+        ProcessBuilder builder = new ProcessBuilder(
+                command(List.of(FOLDER.resolve("lab").toString(), "exec"), words.toArray(String[]::new)));
         builder.environment().putAll(environment);
         return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
     }
 
     static String kubectl(Path kubeconfig, String... words) {
-        return lab(command(List.of("exec", STATE.resolve("bin/k3s").toString(), "kubectl", "--kubeconfig", kubeconfig.toString()), words).toArray(String[]::new));
+        return lab(command(
+                        List.of(
+                                "exec",
+                                STATE.resolve("bin/k3s").toString(),
+                                "kubectl",
+                                "--kubeconfig",
+                                kubeconfig.toString()),
+                        words)
+                .toArray(String[]::new));
     }
 
     /** Whether {@code https://ADDRESS:6443/ping} answers within a second. */
     static boolean pings(String address) {
         try {
-            return new ProcessBuilder(FOLDER.resolve("lab").toString(), "exec", "curl", "-skf", "-m", "1", "-o", "/dev/null", "https://" + address + ":6443/ping")
-                    .start().waitFor() == 0;
+            return new ProcessBuilder(
+                                    FOLDER.resolve("lab").toString(),
+                                    "exec",
+                                    "curl",
+                                    "-skf",
+                                    "-m",
+                                    "1",
+                                    "-o",
+                                    "/dev/null",
+                                    "https://" + address + ":6443/ping")
+                            .start()
+                            .waitFor()
+                    == 0;
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -111,13 +135,17 @@ final class Lab {
     static String done(List<String> words) {
         try {
             Path output = Files.createTempFile("lab", ".out");
-            Process process = new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+            Process process = new ProcessBuilder(words)
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
             boolean ended = process.waitFor(HANGS.toSeconds(), TimeUnit.SECONDS);
             String text = Files.readString(output);
             Files.delete(output);
             if (!ended || process.exitValue() != 0) {
                 process.destroyForcibly();
-                throw new AssertionError(String.join(" ", words) + (ended ? " ended with " + process.exitValue() : " did not end") + ":\n" + text);
+                throw new AssertionError(String.join(" ", words)
+                        + (ended ? " ended with " + process.exitValue() : " did not end") + ":\n" + text);
             }
             return text;
         } catch (IOException | InterruptedException e) {

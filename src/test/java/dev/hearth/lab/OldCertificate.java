@@ -5,11 +5,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
 
-/** Puts a certificate in the place of another that is the same but for its dates: signed anew by the same authority, for the same key. */
+/**
+ * Puts a certificate in the place of another that is the same but for its dates: signed anew by the same authority, for
+ * the same key.
+ */
 final class OldCertificate {
-    private static final DateTimeFormatter ASN1 = DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter ASN1 =
+            DateTimeFormatter.ofPattern("yyyyMMddHHmmss'Z'").withZone(ZoneOffset.UTC);
 
     /** openssl-ca(1) is the one command that dates back. */
     private static final String SIGN = """

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole chain on real machines, by one press: certificates through Route 53 with the key that cert-manager's page asks for, and
- * Argo CD on a repository over SSH. A lab where Argo CD was not built has no image of it: there the run must end at that step, by name,
- * with everything before it proved, and only the first test can be asked for.
+ * The whole chain on real machines, by one press: certificates through Route 53 with the key that cert-manager's page
+ * asks for, and Argo CD on a repository over SSH. A lab where Argo CD was not built has no image of it: there the run
+ * must end at that step, by name, with everything before it proved, and only the first test can be asked for.
  */
 @Tag("lab")
 @ExtendWith(KeepNodeLogs.class)
@@ -61,16 +61,24 @@ class PlatformLabTest {
         assertEquals(argo ? List.of() : List.of("image-missing"), ended.failures(), ended.output());
         System.out.printf("lab: whole chain %.1f s%s%n", ended.seconds(), argo ? "" : ", without Argo CD");
         ended.slowest(12).forEach(step -> System.out.println("lab:   " + step));
-        assertTrue(page("traefik." + DOMAIN + "/dashboard/").startsWith("200 "), "the dashboard, by the production certificate");
+        assertTrue(
+                page("traefik." + DOMAIN + "/dashboard/").startsWith("200 "),
+                "the dashboard, by the production certificate");
         if (argo) {
             assertTrue(page("argocd." + DOMAIN + "/").startsWith("200 "));
-            // Argo CD compares its own Application again whenever one of its pods changes; a look in that moment finds it Unknown.
-            System.out.printf("lab: all Applications Synced %.1f s after the run%n", Lab.until("every Application to be Synced", () -> {
-                String others = applications("{range .items[?(@.status.sync.status!='Synced')]}{.metadata.name} {.status.sync.status} {.status.conditions}{'\\n'}{end}");
-                System.out.print(others);
-                return others.isEmpty();
-            }));
-            assertEquals("argocd cert-manager metallb root sealed-secrets traefik", applications("{.items[*].metadata.name}"));
+            // Argo CD compares its own Application again whenever one of its pods changes; a look in that moment finds
+            // it Unknown.
+            System.out.printf(
+                    "lab: all Applications Synced %.1f s after the run%n",
+                    Lab.until("every Application to be Synced", () -> {
+                        String others = applications(
+                                "{range .items[?(@.status.sync.status!='Synced')]}{.metadata.name} {.status.sync.status} {.status.conditions}{'\\n'}{end}");
+                        System.out.print(others);
+                        return others.isEmpty();
+                    }));
+            assertEquals(
+                    "argocd cert-manager metallb root sealed-secrets traefik",
+                    applications("{.items[*].metadata.name}"));
         }
     }
 
@@ -87,7 +95,14 @@ class PlatformLabTest {
     @Order(3)
     void oneDeletedObjectIsMendedAlone() throws Exception {
         // not by the shared address: it goes with the DaemonSet, and kubectl waits for the end
-        Lab.kubectl(hearth.kubeconfig(), "--server=https://192.168.5.11:6443", "-n", "kube-system", "delete", "daemonset", "kube-vip-ds");
+        Lab.kubectl(
+                hearth.kubeconfig(),
+                "--server=https://192.168.5.11:6443",
+                "-n",
+                "kube-system",
+                "delete",
+                "daemonset",
+                "kube-vip-ds");
         List<String> steps = new ArrayList<>();
         HearthAtDesk.Ended ended = hearth.run("apply");
         assertEquals(0, ended.exitCode(), ended.output());
@@ -110,13 +125,18 @@ class PlatformLabTest {
         HearthAtDesk.Ended ended = hearth.run("apply");
         assertEquals(0, ended.exitCode(), ended.output());
         System.out.printf("lab: a certificate renewed %.1f s%n", ended.seconds());
-        assertTrue(Instant.parse(wildcard("{.status.notAfter}")).isAfter(Instant.now().plus(Duration.ofDays(89))), () -> wildcard("{.status}"));
+        assertTrue(
+                Instant.parse(wildcard("{.status.notAfter}"))
+                        .isAfter(Instant.now().plus(Duration.ofDays(89))),
+                () -> wildcard("{.status}"));
         assertTrue(page("traefik." + DOMAIN + "/dashboard/").startsWith("200 "));
     }
 
     private static void stuck() throws Exception {
         age();
-        System.out.printf("lab: a renewal that is stuck is seen after %.1f s%n", Lab.until("the status to say that it is not renewed", () -> status().exitCode() == 1));
+        System.out.printf(
+                "lab: a renewal that is stuck is seen after %.1f s%n",
+                Lab.until("the status to say that it is not renewed", () -> status().exitCode() == 1));
         assertTrue(status().output().contains("\"certificate-ends\":"), status().output());
         assertTrue(page("traefik." + DOMAIN + "/dashboard/").startsWith("200 "), "the old one is still served");
         HearthAtDesk.Ended refused = hearth.run("apply");
@@ -135,16 +155,60 @@ class PlatformLabTest {
     private static void age() throws IOException {
         Path files = Files.createDirectory(folder.resolve("old"));
         for (String part : List.of("crt", "key")) {
-            Files.write(files.resolve("page." + part), Base64.getDecoder().decode(Lab.kubectl(hearth.kubeconfig(), "-n", "traefik", "get", "secret", "wildcard-tls", "-o", "jsonpath={.data.tls\\." + part + "}").strip()));
-            Files.writeString(files.resolve("authority." + part), Lab.lab("exec", "curl", "-sSk", "https://127.0.0.1:15001/intermediate" + (part.equals("key") ? "-keys" : "s") + "/0"));
+            Files.write(
+                    files.resolve("page." + part),
+                    Base64.getDecoder()
+                            .decode(Lab.kubectl(
+                                            hearth.kubeconfig(),
+                                            "-n",
+                                            "traefik",
+                                            "get",
+                                            "secret",
+                                            "wildcard-tls",
+                                            "-o",
+                                            "jsonpath={.data.tls\\." + part + "}")
+                                    .strip()));
+            Files.writeString(
+                    files.resolve("authority." + part),
+                    Lab.lab(
+                            "exec",
+                            "curl",
+                            "-sSk",
+                            "https://127.0.0.1:15001/intermediate" + (part.equals("key") ? "-keys" : "s") + "/0"));
         }
-        Lab.lab("exec", "sh", "-c", OldCertificate.script(files.resolve("page").toString(), files.resolve("authority").toString(), Duration.ofDays(80), Duration.ofDays(10)));
+        Lab.lab(
+                "exec",
+                "sh",
+                "-c",
+                OldCertificate.script(
+                        files.resolve("page").toString(),
+                        files.resolve("authority").toString(),
+                        Duration.ofDays(80),
+                        Duration.ofDays(10)));
         String old = Base64.getEncoder().encodeToString(Files.readAllBytes(files.resolve("page.crt")));
-        Lab.kubectl(hearth.kubeconfig(), "-n", "traefik", "patch", "secret", "wildcard-tls", "--type=merge", "-p", "{\"data\":{\"tls.crt\":\"" + old + "\"}}");
+        Lab.kubectl(
+                hearth.kubeconfig(),
+                "-n",
+                "traefik",
+                "patch",
+                "secret",
+                "wildcard-tls",
+                "--type=merge",
+                "-p",
+                "{\"data\":{\"tls.crt\":\"" + old + "\"}}");
     }
 
     private static String wildcard(String template) {
-        return Lab.kubectl(hearth.kubeconfig(), "-n", "traefik", "get", "certificate", "wildcard", "-o", "jsonpath=" + template).strip();
+        return Lab.kubectl(
+                        hearth.kubeconfig(),
+                        "-n",
+                        "traefik",
+                        "get",
+                        "certificate",
+                        "wildcard",
+                        "-o",
+                        "jsonpath=" + template)
+                .strip();
     }
 
     /** What Route 53 allows the user that cert-manager's page asks for from now on; says what it was before. */
@@ -177,7 +241,8 @@ class PlatformLabTest {
     void anotherSealingKeyComesWithItsKit() throws Exception {
         HearthAtDesk.Ended ended = hearth.run("repair", "--new-sealing-key");
         assertEquals(0, ended.exitCode(), ended.output());
-        System.out.printf("lab: another sealing key %.1f s, %s%n", ended.seconds(), evidence(ended, "cluster/sealing-key"));
+        System.out.printf(
+                "lab: another sealing key %.1f s, %s%n", ended.seconds(), evidence(ended, "cluster/sealing-key"));
         HearthAtDesk.Ended again = hearth.run("apply");
         assertEquals(0, again.exitCode(), again.output());
         assertEquals(List.of(), again.acted());
@@ -207,7 +272,9 @@ class PlatformLabTest {
         HearthAtDesk.Ended ended = hearth.run("remove-node", "node3", "--confirm", "node3", "--accept-volume-loss");
         assertEquals(0, ended.exitCode(), ended.output());
         System.out.printf("lab: a dead server removed %.1f s%n", ended.seconds());
-        assertEquals("node1 node2", Lab.kubectl(hearth.kubeconfig(), "get", "nodes", "-o", "jsonpath={.items[*].metadata.name}"));
+        assertEquals(
+                "node1 node2",
+                Lab.kubectl(hearth.kubeconfig(), "get", "nodes", "-o", "jsonpath={.items[*].metadata.name}"));
         Lab.until("the API at the shared address", () -> Lab.pings("192.168.5.200"));
     }
 
@@ -217,11 +284,14 @@ class PlatformLabTest {
     void anotherMachineJoinsAndNothingElseRestarts() throws Exception {
         Lab.wipe("node3");
         WholePlatform.plan(hearth, folder, 2);
-        Lab.until("every pod to run", () -> Lab.kubectl(hearth.kubeconfig(), "get", "pods", "-A", "--no-headers").lines()
-                .allMatch(line -> line.matches(".* (([1-9][0-9]*)/\\2 +Running|0/[0-9]+ +Completed) .*")));
+        Lab.until(
+                "every pod to run",
+                () -> Lab.kubectl(hearth.kubeconfig(), "get", "pods", "-A", "--no-headers")
+                        .lines()
+                        .allMatch(line -> line.matches(".* (([1-9][0-9]*)/\\2 +Running|0/[0-9]+ +Completed) .*")));
         Starts before = Starts.of(hearth.kubeconfig(), List.of("node1", "node2"));
-        HearthAtDesk.Ended ended = hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13",
-                "--host-key", "node3=" + Lab.hostKey("node3"));
+        HearthAtDesk.Ended ended = hearth.run(
+                "add-node", "--name", "node3", "--host", "192.168.5.13", "--host-key", "node3=" + Lab.hostKey("node3"));
         assertEquals(0, ended.exitCode(), ended.output());
         System.out.printf("lab: a third server joined the whole platform %.1f s%n", ended.seconds());
         before.stillIn(Starts.of(hearth.kubeconfig(), List.of("node1", "node2")));
@@ -244,7 +314,10 @@ class PlatformLabTest {
         assertEquals(List.of(), hearth.run("uninstall", "--confirm", "home").acted());
     }
 
-    /** Files, interfaces, mounts, chains and programs of a node; not what any machine writes as it runs: logs but those of pods, Debian's nightly copies, sudo's own note. */
+    /**
+     * Files, interfaces, mounts, chains and programs of a node; not what any machine writes as it runs: logs but those
+     * of pods, Debian's nightly copies, sudo's own note.
+     */
     private static List<String> everything(String node) {
         return Lab.lab("ssh", node, """
                 find / -xdev \\( -path /proc -o -path /sys -o -path /tmp -o -path /var/tmp -o -path /var/log -o -path /var/cache -o -path /var/lib/systemd -o -path /var/backups -o -path /var/lib/apt/daily_lock -o -path /home \\) -prune -o -print
@@ -259,7 +332,10 @@ class PlatformLabTest {
     }
 
     private static String evidence(HearthAtDesk.Ended ended, String step) throws IOException {
-        for (String line : ended.output().lines().filter(line -> line.contains("\"event\":\"step-done\"")).toList()) {
+        for (String line : ended.output()
+                .lines()
+                .filter(line -> line.contains("\"event\":\"step-done\""))
+                .toList()) {
             JsonNode event = new ObjectMapper().readTree(line);
             if (event.get("step").asText().equals(step)) {
                 return event.get("evidence").asText();
@@ -269,13 +345,25 @@ class PlatformLabTest {
     }
 
     private static String applications(String template) {
-        return Lab.kubectl(hearth.kubeconfig(), "-n", "argocd", "get", "applications", "-o", "jsonpath=" + template).strip();
+        return Lab.kubectl(hearth.kubeconfig(), "-n", "argocd", "get", "applications", "-o", "jsonpath=" + template)
+                .strip();
     }
 
     /** Status and size of a page at Traefik's address; the certificate must hang on the world's production root. */
     private static String page(String place) {
         String host = place.substring(0, place.indexOf('/'));
-        return Lab.lab("exec", "curl", "-sS", "--cacert", Lab.STATE.resolve("world/acme-production-root.pem").toString(), "--resolve", host + ":443:" + TRAEFIK,
-                "-o", "/dev/null", "-w", "%{http_code} %{size_download}", "https://" + place);
+        return Lab.lab(
+                "exec",
+                "curl",
+                "-sS",
+                "--cacert",
+                Lab.STATE.resolve("world/acme-production-root.pem").toString(),
+                "--resolve",
+                host + ":443:" + TRAEFIK,
+                "-o",
+                "/dev/null",
+                "-w",
+                "%{http_code} %{size_download}",
+                "https://" + place);
     }
 }

@@ -18,7 +18,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Going back to a snapshot on real machines, and what may go wrong on the way. Each part begins where the last ended. */
+/**
+ * Going back to a snapshot on real machines, and what may go wrong on the way. Each part begins where the last ended.
+ */
 @Tag("lab")
 @ExtendWith(KeepNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -39,7 +41,8 @@ class SnapshotLabTest {
         planned(3);
         done("apply");
         done("snapshot take");
-        snapshot = Lab.lab("ssh", "node1", "cd " + SNAPSHOTS + " && ls -d hearth-*").strip();
+        snapshot = Lab.lab("ssh", "node1", "cd " + SNAPSHOTS + " && ls -d hearth-*")
+                .strip();
         kubectl("create", "configmap", "later");
     }
 
@@ -69,7 +72,10 @@ class SnapshotLabTest {
     void withoutPowerInTheMiddleNothingStartsUntilTheRestoreHasEnded() throws Exception {
         Path output = folder.resolve("restore.log");
         Process process = hearth.start("snapshot restore", output, snapshot, "--confirm", "home");
-        Lab.until("node1 is being reset", () -> Lab.lab("ssh", "node1", "cat " + MARK + " 2>/dev/null || true").contains("resetting"));
+        Lab.until(
+                "node1 is being reset",
+                () -> Lab.lab("ssh", "node1", "cat " + MARK + " 2>/dev/null || true")
+                        .contains("resetting"));
         Lab.lab("cut", "node1");
         process.destroyForcibly().waitFor();
         Lab.lab("boot", "node1");

@@ -32,6 +32,7 @@ class TroubleLabTest {
     private static final int TROUBLES = Integer.getInteger("hearth.troubles", 3);
     /** Seconds without a cable. */
     private static final List<Integer> UNPLUGGED = List.of(5, 30, 120);
+
     private static final String UPSTREAM = "releases: " + Lab.STATE.resolve("mirror/releases-upstream.yaml");
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
     private static final Random RANDOM = new Random(SEED);
@@ -59,7 +60,7 @@ class TroubleLabTest {
     @Order(1)
     void killedAtAnyMomentItGoesOn() throws Exception {
         Path output = folder.resolve("killed.log");
-        for (int killed = 0; killed < TROUBLES;) {
+        for (int killed = 0; killed < TROUBLES; ) {
             Process process = hearth.start("apply", output);
             if (process.waitFor(5_000 + RANDOM.nextInt(20_000), TimeUnit.MILLISECONDS)) {
                 assertEquals(0, process.exitValue(), Files.readString(output));
@@ -89,20 +90,28 @@ class TroubleLabTest {
     void whicheverLosesItsPowerTheSharedAddressAnswers() {
         for (String node : List.of("node1", "node2", "node3")) {
             Lab.lab("cut", node);
-            System.out.printf("lab: the API answers %.1f s after %s was cut%n", Lab.until("the API without " + node, TroubleLabTest::answers), node);
+            System.out.printf(
+                    "lab: the API answers %.1f s after %s was cut%n",
+                    Lab.until("the API without " + node, TroubleLabTest::answers), node);
             Lab.lab("boot", node);
             Lab.until(node + " back", () -> voters() == 3);
         }
     }
 
-    /** A name is taken out of the certificate, ServiceLB comes back on one server, and a dead server's machine is another one. */
+    /**
+     * A name is taken out of the certificate, ServiceLB comes back on one server, and a dead server's machine is
+     * another one.
+     */
     @Test
     @Order(4)
     void whatHandsAndAgeDidIsRepairedAndTheirOwnObjectsStay() throws Exception {
         kubectl("create", "namespace", "own");
         kubectl("-n", "own", "create", "configmap", "kept", "--from-literal=a=b");
         String own = kubectl("-n", "own", "get", "configmap", "kept", "-o", "yaml");
-        Lab.lab("ssh", "node2", "sed -i 's/^.*192.168.5.200.*$//; /servicelb/d' /etc/rancher/k3s/config.yaml && systemctl restart k3s");
+        Lab.lab(
+                "ssh",
+                "node2",
+                "sed -i 's/^.*192.168.5.200.*$//; /servicelb/d' /etc/rancher/k3s/config.yaml && systemctl restart k3s");
         Lab.until("node2 back", () -> voters() == 3);
         repaired();
         Lab.wipe("node3");
@@ -119,7 +128,7 @@ class TroubleLabTest {
     void withoutPowerOrCableItGoesOnWhenTheyAreBack() throws Exception {
         Path output = folder.resolve("trouble.log");
         fresh(3);
-        for (int troubles = 0; troubles < TROUBLES;) {
+        for (int troubles = 0; troubles < TROUBLES; ) {
             int before = troubles;
             Process process = hearth.start("apply", output);
             while (troubles < TROUBLES && !process.waitFor(5_000 + RANDOM.nextInt(40_000), TimeUnit.MILLISECONDS)) {
@@ -148,7 +157,9 @@ class TroubleLabTest {
             String node = "node" + servers;
             Process process = hearth.start("apply", output);
             assertTrue(HearthAtDesk.comesTo(node + "/join-server", process, output), Files.readString(output));
-            assertFalse(process.waitFor(RANDOM.nextInt(8_000), TimeUnit.MILLISECONDS), "the join was over before the cable was pulled");
+            assertFalse(
+                    process.waitFor(RANDOM.nextInt(8_000), TimeUnit.MILLISECONDS),
+                    "the join was over before the cable was pulled");
             String trouble = unplugged(node, seconds);
             HearthAtDesk.Ended ended = HearthAtDesk.ended("apply", process, output);
             System.out.println("lab: " + trouble + " in its join; failures: " + ended.failures());
@@ -195,7 +206,17 @@ class TroubleLabTest {
         List<String> steps = new ArrayList<>(ended.acted());
         assertTrue(!steps.isEmpty(), ended.output());
         assertEquals(3, voters());
-        assertEquals("", kubectl("-n", "kube-system", "get", "daemonsets", "-l", "svccontroller.k3s.cattle.io/svcname", "-o", "name"));
+        assertEquals(
+                "",
+                kubectl(
+                        "-n",
+                        "kube-system",
+                        "get",
+                        "daemonsets",
+                        "-l",
+                        "svccontroller.k3s.cattle.io/svcname",
+                        "-o",
+                        "name"));
         assertEquals(0, hearth.run("status", "--steps").exitCode());
     }
 
@@ -209,8 +230,14 @@ class TroubleLabTest {
 
     private static long voters() {
         try {
-            return kubectl("get", "nodes", "-o", "jsonpath={range .items[*]}{.status.conditions[?(@.type=='Ready')].status}{.status.conditions[?(@.type=='EtcdIsVoter')].status}{'\\n'}{end}")
-                    .lines().filter("TrueTrue"::equals).count();
+            return kubectl(
+                            "get",
+                            "nodes",
+                            "-o",
+                            "jsonpath={range .items[*]}{.status.conditions[?(@.type=='Ready')].status}{.status.conditions[?(@.type=='EtcdIsVoter')].status}{'\\n'}{end}")
+                    .lines()
+                    .filter("TrueTrue"::equals)
+                    .count();
         } catch (AssertionError unreachable) {
             return -1;
         }

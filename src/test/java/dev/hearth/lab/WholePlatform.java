@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A plan of all that Hearth can build: certificates through Route 53 with the key that cert-manager's page asks for, Argo CD on a repository over SSH. */
+/**
+ * A plan of all that Hearth can build: certificates through Route 53 with the key that cert-manager's page asks for,
+ * Argo CD on a repository over SSH.
+ */
 final class WholePlatform {
     static final String DOMAIN = "home.example.com";
 
@@ -24,7 +27,9 @@ final class WholePlatform {
 
     /** What is the same of every machine of the lab is accepted, of one that may be added later too. */
     static void plan(HearthAtDesk hearth, Path folder, int nodes) throws IOException {
-        hearth.plan(nodes, """
+        hearth.plan(
+                nodes,
+                """
                 certificates:
                   domain: %s
                   email: ann@lab.example
@@ -36,12 +41,18 @@ final class WholePlatform {
                 recovery:
                   file: %s
                   kept-at: a drawer
-                """.formatted(DOMAIN, leastUser().get("access_key_id").asText(), Lab.STATE.resolve("world/git_ed25519"), folder.resolve("home.kit.age")),
+                """.formatted(
+                                DOMAIN,
+                                leastUser().get("access_key_id").asText(),
+                                Lab.STATE.resolve("world/git_ed25519"),
+                                folder.resolve("home.kit.age")),
                 List.of("releases: " + Lab.STATE.resolve("mirror/releases-upstream.yaml")));
     }
 
     private static JsonNode leastUser() throws IOException {
-        for (JsonNode user : new ObjectMapper().readTree(Lab.STATE.resolve("world/accounts.json").toFile()).at("/route53/users")) {
+        for (JsonNode user : new ObjectMapper()
+                .readTree(Lab.STATE.resolve("world/accounts.json").toFile())
+                .at("/route53/users")) {
             if (user.get("role").asText().equals("least")) {
                 return user;
             }

@@ -39,14 +39,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole window with real machines behind it, at the desk, by keys alone: planned, checked, built, looked at, put back from a snapshot,
- * and adopted by another Hearth. The machines are empty at the beginning. A lab where Argo CD was not built gets the control plane alone.
+ * The whole window with real machines behind it, at the desk, by keys alone: planned, checked, built, looked at, put
+ * back from a snapshot, and adopted by another Hearth. The machines are empty at the beginning. A lab where Argo CD was
+ * not built gets the control plane alone.
  */
 @Tag("desk")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @ExtendWith(HeadlessToolkit.class)
 class WindowLabTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private Desk desk;
     private Keyboard keys;
@@ -56,8 +58,10 @@ class WindowLabTest {
     @Order(1)
     void aClusterIsBuiltAndPutBack() throws Exception {
         boolean platform = Lab.hasArgoCd();
-        Path begun = Files.writeString(folder.resolve("begun.yaml"), "schema: 1\nname: home\n" + (platform ? "" : "scope: control-plane\n") + "advanced: {releases: "
-                + Lab.STATE.resolve("mirror/releases-upstream.yaml") + "}\n");
+        Path begun = Files.writeString(
+                folder.resolve("begun.yaml"),
+                "schema: 1\nname: home\n" + (platform ? "" : "scope: control-plane\n") + "advanced: {releases: "
+                        + Lab.STATE.resolve("mirror/releases-upstream.yaml") + "}\n");
         at("first", () -> {
             Ui.run(() -> desk.window().session().open(begun));
             network();
@@ -67,7 +71,9 @@ class WindowLabTest {
             }
             long start = System.nanoTime();
             build();
-            System.out.printf("lab: built in the window, checks and review before it not counted: %.1f s%n", (System.nanoTime() - start) / 1e9);
+            System.out.printf(
+                    "lab: built in the window, checks and review before it not counted: %.1f s%n",
+                    (System.nanoTime() - start) / 1e9);
             healthy("3 of 3 servers vote");
             snapshot();
         });
@@ -82,8 +88,10 @@ class WindowLabTest {
 
     private void at(String home, Runnable visit) {
         Path own = folder.resolve(home);
-        Folders folders = new Folders(own.resolve("config"), own.resolve("data"), own.resolve("cache"), own.resolve("state"));
-        try (Desk opened = Desk.inTime(new HomeWorkbench(folders, Map.of(), own), Texts.in(Locale.ENGLISH)); Tour way = new Tour(opened, Watchdog.ofATour())) {
+        Folders folders =
+                new Folders(own.resolve("config"), own.resolve("data"), own.resolve("cache"), own.resolve("state"));
+        try (Desk opened = Desk.inTime(new HomeWorkbench(folders, Map.of(), own), Texts.in(Locale.ENGLISH));
+                Tour way = new Tour(opened, Watchdog.ofATour())) {
             desk = opened;
             keys = opened.keys;
             tour = way;
@@ -104,7 +112,10 @@ class WindowLabTest {
         next(PageId.NODES);
     }
 
-    /** Nothing was said of the machines yet; they are seen from this computer alone, which is the gateway here and does not ask itself. */
+    /**
+     * Nothing was said of the machines yet; they are seen from this computer alone, which is the gateway here and does
+     * not ask itself.
+     */
     private void look() {
         long start = System.nanoTime();
         keys.tabTo("look").press(KeyCode.ENTER);
@@ -112,7 +123,8 @@ class WindowLabTest {
         System.out.printf("lab: the LAN looked at in the window: %.1f s%n", (System.nanoTime() - start) / 1e9);
         Occupancy seen = desk.window().session().draft().seenProperty().get();
         for (String node : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
-            Sighting one = seen.at(Ipv4.of(node)).orElseThrow(() -> new AssertionError(node + " was not seen: " + seen));
+            Sighting one =
+                    seen.at(Ipv4.of(node)).orElseThrow(() -> new AssertionError(node + " was not seen: " + seen));
             assertFalse(one.mac().isEmpty() && one.name().isEmpty(), one::toString);
         }
         assertTrue(text("look-said").contains(String.valueOf(seen.sightings().size())), () -> text("look-said"));
@@ -129,7 +141,9 @@ class WindowLabTest {
         login();
         keys.tabTo("next").press(KeyCode.ENTER);
         trust();
-        until("the checks are over", () -> desk.window().session().nodes().preflight().current());
+        until(
+                "the checks are over",
+                () -> desk.window().session().nodes().preflight().current());
         accept();
         next(PageId.CERTIFICATES);
     }
@@ -145,10 +159,16 @@ class WindowLabTest {
         keys.tabTo("host-key-trust").press(KeyCode.ENTER);
     }
 
-    /** Containers have no clock and no kernel of their own: that is so on the lab, and nothing else may be in the way. */
+    /**
+     * Containers have no clock and no kernel of their own: that is so on the lab, and nothing else may be in the way.
+     */
     private void accept() {
         for (String check : List.of("os-virt", "time-sync")) {
-            String tick = Ui.get(() -> desk.scene().getRoot().lookupAll(".check-box").stream().map(Node::getId).filter(id -> id != null && id.contains(check)).findFirst().orElseThrow());
+            String tick = Ui.get(() -> desk.scene().getRoot().lookupAll(".check-box").stream()
+                    .map(Node::getId)
+                    .filter(id -> id != null && id.contains(check))
+                    .findFirst()
+                    .orElseThrow());
             keys.tabTo(tick).press(KeyCode.SPACE);
         }
         assertEquals(0, tour.problems());
@@ -181,8 +201,14 @@ class WindowLabTest {
     }
 
     private void healthy(String votes) {
-        until("it was looked at", () -> text("cluster-headline").contains("Healthy") && text("cluster-age").startsWith("Looked"));
-        assertTrue(Ui.get(() -> desk.scene().getRoot().lookupAll(".label").stream().anyMatch(label -> ((Labeled) label).getText().contains(votes))), votes);
+        until(
+                "it was looked at",
+                () -> text("cluster-headline").contains("Healthy")
+                        && text("cluster-age").startsWith("Looked"));
+        assertTrue(
+                Ui.get(() -> desk.scene().getRoot().lookupAll(".label").stream()
+                        .anyMatch(label -> ((Labeled) label).getText().contains(votes))),
+                votes);
     }
 
     /** What was made after the snapshot is gone when the cluster is put back. */
@@ -193,7 +219,10 @@ class WindowLabTest {
         errand();
         kubectl("create", "configmap", "later");
         keys.tabTo("cluster-snapshot").press(KeyCode.ENTER);
-        until("the snapshot is listed", () -> Ui.get(() -> desk.scene().lookup("#snapshots") instanceof TableView<?> table && !table.getItems().isEmpty()));
+        until(
+                "the snapshot is listed",
+                () -> Ui.get(() -> desk.scene().lookup("#snapshots") instanceof TableView<?> table
+                        && !table.getItems().isEmpty()));
         keys.tabTo("snapshots").press(KeyCode.HOME);
         keys.tabTo("snapshot-restore").press(KeyCode.ENTER);
         keys.tabTo("aftercare-typed").type("home");
@@ -208,7 +237,8 @@ class WindowLabTest {
         until("it runs", () -> page() == PageId.RUN);
         until("it has ended", () -> {
             assertFalse(visible("run-retry"), () -> text("run-outcome"));
-            return text("next").contains("luster") && !Ui.get(() -> desk.scene().lookup("#next").isDisabled());
+            return text("next").contains("luster")
+                    && !Ui.get(() -> desk.scene().lookup("#next").isDisabled());
         });
         next(PageId.CLUSTER);
     }
@@ -221,7 +251,10 @@ class WindowLabTest {
         login();
         keys.tabTo("adoption-next").press(KeyCode.ENTER);
         trust();
-        until("what is there was seen", () -> text("adoption-next").contains("Open") && !Ui.get(() -> desk.scene().lookup("#adoption-next").isDisabled()));
+        until(
+                "what is there was seen",
+                () -> text("adoption-next").contains("Open")
+                        && !Ui.get(() -> desk.scene().lookup("#adoption-next").isDisabled()));
         keys.tabTo("adoption-next").press(KeyCode.ENTER);
         // the other two machines
         trust();
@@ -232,7 +265,8 @@ class WindowLabTest {
     private String kubectl(String... words) {
         try {
             Path kubeconfig = folder.resolve("first/data/clusters/home/kubeconfig");
-            ProcessBuilder builder = new ProcessBuilder(Lab.STATE.resolve("bin/k3s").toString(), "kubectl", "--kubeconfig", kubeconfig.toString());
+            ProcessBuilder builder = new ProcessBuilder(
+                    Lab.STATE.resolve("bin/k3s").toString(), "kubectl", "--kubeconfig", kubeconfig.toString());
             builder.command().addAll(List.of(words));
             Process process = builder.redirectErrorStream(true).start();
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -257,7 +291,9 @@ class WindowLabTest {
     }
 
     private boolean visible(String id) {
-        return Ui.get(() -> desk.scene().lookup("#" + id) instanceof Node node && node.isVisible() && node.getParent().isVisible());
+        return Ui.get(() -> desk.scene().lookup("#" + id) instanceof Node node
+                && node.isVisible()
+                && node.getParent().isVisible());
     }
 
     private String text(String id) {

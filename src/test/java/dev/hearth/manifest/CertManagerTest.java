@@ -29,9 +29,19 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Our objects against the schemas that upstream ships. */
 class CertManagerTest {
-    private static final PlatformSpec PLATFORM = new PlatformSpec("home.example.com", new PrivateCa(), new GitTarget.None(), new RecoverySpec("kit.age", null, null), List.of(), false);
-    private static final List<OutsideService> SERVICES = List.of(new OutsideService("nas", Ipv4.of("192.168.1.9"), 5000, false));
-    private static final AcmeServers AT_HOME = new AcmeServers("https://acme.home/staging", "https://acme.home/production", "-----BEGIN CERTIFICATE-----\nMA==\n-----END CERTIFICATE-----\n");
+    private static final PlatformSpec PLATFORM = new PlatformSpec(
+            "home.example.com",
+            new PrivateCa(),
+            new GitTarget.None(),
+            new RecoverySpec("kit.age", null, null),
+            List.of(),
+            false);
+    private static final List<OutsideService> SERVICES =
+            List.of(new OutsideService("nas", Ipv4.of("192.168.1.9"), 5000, false));
+    private static final AcmeServers AT_HOME = new AcmeServers(
+            "https://acme.home/staging",
+            "https://acme.home/production",
+            "-----BEGIN CERTIFICATE-----\nMA==\n-----END CERTIFICATE-----\n");
 
     static Stream<DnsProvider> providers() {
         return Stream.of(
@@ -45,7 +55,8 @@ class CertManagerTest {
     @ParameterizedTest
     @MethodSource("providers")
     void issuersForEveryProviderFitUpstreamsSchema(DnsProvider provider) throws Exception {
-        for (Acme acme : List.of(new Acme(null, provider, AcmeServers.LETS_ENCRYPT), new Acme("ann@example.com", provider, AT_HOME))) {
+        for (Acme acme : List.of(
+                new Acme(null, provider, AcmeServers.LETS_ENCRYPT), new Acme("ann@example.com", provider, AT_HOME))) {
             assertEquals(List.of(), faults(List.of(AcmeIssuers.staging(acme), AcmeIssuers.production(acme))));
         }
     }
@@ -53,13 +64,18 @@ class CertManagerTest {
     @ParameterizedTest
     @MethodSource("providers")
     void theSecretHalfOfACredentialIsOnlyReferredTo(DnsProvider provider) {
-        String yaml = AcmeIssuers.production(new Acme(null, provider, AcmeServers.LETS_ENCRYPT)).yaml();
-        assertTrue(yaml.contains("name: \"dns-credential\"") && yaml.contains("key: \"" + AcmeIssuers.credentialKey(provider) + "\""), yaml);
+        String yaml = AcmeIssuers.production(new Acme(null, provider, AcmeServers.LETS_ENCRYPT))
+                .yaml();
+        assertTrue(
+                yaml.contains("name: \"dns-credential\"")
+                        && yaml.contains("key: \"" + AcmeIssuers.credentialKey(provider) + "\""),
+                yaml);
     }
 
     @Test
     void certificatesAndThePrivateAuthorityFitUpstreamsSchema() throws Exception {
-        List<Manifest> all = new ArrayList<>(PrivateAuthority.manifests("a-cluster-with-the-longest-name-that-anybody-may-give-to-one-63x"));
+        List<Manifest> all = new ArrayList<>(
+                PrivateAuthority.manifests("a-cluster-with-the-longest-name-that-anybody-may-give-to-one-63x"));
         all.addAll(CertManager.wildcard(PLATFORM, AcmeIssuers.PRODUCTION));
         all.addAll(CertManager.staging(PLATFORM, AcmeIssuers.STAGING, "cloudflare"));
         all.add(CertManager.trial());
@@ -70,9 +86,21 @@ class CertManagerTest {
 
     @Test
     void aFaultInAnObjectIsSeen() throws Exception {
-        Manifest wrong = Documents.manifest(Custom.map("apiVersion", CertManager.API, "kind", "Certificate", "metadata", Custom.map("name", "x"),
-                "spec", Custom.map("secretName", 5, "dnsName", "x")));
-        assertEquals(List.of("Certificate x: without issuerRef", "Certificate x.secretName: no \"string\"", "Certificate x: nothing called dnsName"), faults(List.of(wrong)));
+        Manifest wrong = Documents.manifest(Custom.map(
+                "apiVersion",
+                CertManager.API,
+                "kind",
+                "Certificate",
+                "metadata",
+                Custom.map("name", "x"),
+                "spec",
+                Custom.map("secretName", 5, "dnsName", "x")));
+        assertEquals(
+                List.of(
+                        "Certificate x: without issuerRef",
+                        "Certificate x.secretName: no \"string\"",
+                        "Certificate x: nothing called dnsName"),
+                faults(List.of(wrong)));
     }
 
     @Test
@@ -80,46 +108,86 @@ class CertManagerTest {
         Acme acme = new Acme("ann@example.com", new DnsProvider.Cloudflare(), AT_HOME);
         LiveObject staging = content(AcmeIssuers.staging(acme));
         LiveObject production = content(AcmeIssuers.production(acme));
-        assertEquals("https://acme.home/staging", staging.text("spec", "acme", "server").orElseThrow());
-        assertEquals("https://acme.home/production", production.text("spec", "acme", "server").orElseThrow());
-        assertEquals("letsencrypt-staging-account", staging.text("spec", "acme", "privateKeySecretRef", "name").orElseThrow());
-        assertEquals("letsencrypt-production-account", production.text("spec", "acme", "privateKeySecretRef", "name").orElseThrow());
-        assertEquals(AT_HOME.ca(), new String(Base64.getDecoder().decode(production.text("spec", "acme", "caBundle").orElseThrow()), StandardCharsets.US_ASCII));
+        assertEquals(
+                "https://acme.home/staging",
+                staging.text("spec", "acme", "server").orElseThrow());
+        assertEquals(
+                "https://acme.home/production",
+                production.text("spec", "acme", "server").orElseThrow());
+        assertEquals(
+                "letsencrypt-staging-account",
+                staging.text("spec", "acme", "privateKeySecretRef", "name").orElseThrow());
+        assertEquals(
+                "letsencrypt-production-account",
+                production.text("spec", "acme", "privateKeySecretRef", "name").orElseThrow());
+        assertEquals(
+                AT_HOME.ca(),
+                new String(
+                        Base64.getDecoder()
+                                .decode(production
+                                        .text("spec", "acme", "caBundle")
+                                        .orElseThrow()),
+                        StandardCharsets.US_ASCII));
     }
 
     @Test
     void theWildcardComesWithTheDomainItself() {
-        PlatformSpec known = new PlatformSpec("home.example.com", new Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT), new GitTarget.None(), PLATFORM.recovery(), SERVICES, false);
-        LiveObject wildcard = content(CertManager.wildcard(known, AcmeIssuers.PRODUCTION).getLast());
-        assertEquals("[*.home.example.com, home.example.com]", wildcard.texts("spec").get("dnsNames"));
-        assertNull(wildcard.texts("spec").get("usages"), "another request would be another certificate of the week's five");
-        assertEquals(Traefik.CERTIFICATE.name(), wildcard.text("spec", "secretName").orElseThrow());
+        PlatformSpec known = new PlatformSpec(
+                "home.example.com",
+                new Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT),
+                new GitTarget.None(),
+                PLATFORM.recovery(),
+                SERVICES,
+                false);
+        LiveObject wildcard =
+                content(CertManager.wildcard(known, AcmeIssuers.PRODUCTION).getLast());
+        assertEquals(
+                "[*.home.example.com, home.example.com]", wildcard.texts("spec").get("dnsNames"));
+        assertNull(
+                wildcard.texts("spec").get("usages"),
+                "another request would be another certificate of the week's five");
+        assertEquals(
+                Traefik.CERTIFICATE.name(), wildcard.text("spec", "secretName").orElseThrow());
     }
 
-    /** Chromium takes no wildcard directly under a public suffix (net/cert/x509_certificate.cc, VerifyHostname), and home.arpa is one. */
+    /**
+     * Chromium takes no wildcard directly under a public suffix (net/cert/x509_certificate.cc, VerifyHostname), and
+     * home.arpa is one.
+     */
     @Test
     void aCaOfTheHomesOwnSignsForEachPageByName() {
-        PlatformSpec home = new PlatformSpec("home.arpa", new PrivateCa(), new GitTarget.None(), PLATFORM.recovery(), SERVICES, false);
-        assertEquals("[*.home.arpa, home.arpa, argocd.home.arpa, traefik.home.arpa, nas.home.arpa]",
-                content(CertManager.wildcard(home, PrivateAuthority.ISSUER).getLast()).texts("spec").get("dnsNames"));
+        PlatformSpec home = new PlatformSpec(
+                "home.arpa", new PrivateCa(), new GitTarget.None(), PLATFORM.recovery(), SERVICES, false);
+        assertEquals(
+                "[*.home.arpa, home.arpa, argocd.home.arpa, traefik.home.arpa, nas.home.arpa]",
+                content(CertManager.wildcard(home, PrivateAuthority.ISSUER).getLast())
+                        .texts("spec")
+                        .get("dnsNames"));
     }
 
     /** support.apple.com/103769: no page opens on an iPhone, iPad or Mac otherwise. */
     @Test
     void aCaOfTheHomesOwnSignsForServers() {
-        assertEquals("[digital signature, key encipherment, server auth]", content(CertManager.wildcard(PLATFORM, PrivateAuthority.ISSUER).getLast()).texts("spec").get("usages"));
+        assertEquals(
+                "[digital signature, key encipherment, server auth]",
+                content(CertManager.wildcard(PLATFORM, PrivateAuthority.ISSUER).getLast())
+                        .texts("spec")
+                        .get("usages"));
     }
 
     @Test
     void oneNameIsEnoughToTryTheWay() {
-        Manifest staging = CertManager.staging(PLATFORM, AcmeIssuers.STAGING, "cloudflare").getLast();
+        Manifest staging =
+                CertManager.staging(PLATFORM, AcmeIssuers.STAGING, "cloudflare").getLast();
         assertEquals("[*.home.example.com]", content(staging).texts("spec").get("dnsNames"));
     }
 
     @Test
     void publicResolversAreAskedFirstAndTheClustersOwnWhereTheyDoNotAnswer() {
         assertEquals(List.of("--v=2"), arguments(false));
-        assertEquals(List.of("--v=2", "--dns01-recursive-nameservers=1.1.1.1:53,8.8.8.8:53,kube-dns.kube-system:53"), arguments(true));
+        assertEquals(
+                List.of("--v=2", "--dns01-recursive-nameservers=1.1.1.1:53,8.8.8.8:53,kube-dns.kube-system:53"),
+                arguments(true));
     }
 
     private static List<?> arguments(boolean world) {
@@ -135,14 +203,22 @@ class CertManagerTest {
                 spec: {template: {spec: {containers: [{name: controller, args: [--v=2]}]}}}
                 """;
         List<Manifest> installed = CertManager.install(Documents.parse(upstream), world);
-        assertTrue(installed.getFirst().yaml().contains("--v=3") && !installed.getFirst().yaml().contains("dns01"));
+        assertTrue(installed.getFirst().yaml().contains("--v=3")
+                && !installed.getFirst().yaml().contains("dns01"));
         assertEquals(world, CertManager.asksWorld(content(installed.getLast())), "read back by who does not know");
-        Map<?, ?> container = (Map<?, ?>) ((List<?>) Documents.at(Documents.content(installed.getLast()), "spec", "template", "spec").get("containers")).getFirst();
+        Map<?, ?> container =
+                (Map<?, ?>) ((List<?>) Documents.at(Documents.content(installed.getLast()), "spec", "template", "spec")
+                                .get("containers"))
+                        .getFirst();
         return (List<?>) container.get("args");
     }
 
     private static List<String> faults(List<Manifest> manifests) throws Exception {
-        return Schemas.faults("cert-manager", manifests.stream().filter(manifest -> !manifest.ref().kind().equals("Namespace")).toList());
+        return Schemas.faults(
+                "cert-manager",
+                manifests.stream()
+                        .filter(manifest -> !manifest.ref().kind().equals("Namespace"))
+                        .toList());
     }
 
     private static LiveObject content(Manifest manifest) {

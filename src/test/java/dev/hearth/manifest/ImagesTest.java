@@ -35,12 +35,15 @@ class ImagesTest {
             metadata: {name: image}
             """;
     private final List<Manifest> workloads = Images.workloads(Documents.parse(UPSTREAM), "argocd");
-    private final Images images = Images.of(workloads.stream().map(Documents::content).toList());
+    private final Images images =
+            Images.of(workloads.stream().map(Documents::content).toList());
 
     @Test
     void podsAreCountedByImage() {
         assertEquals(Map.of("quay.io/argo:1", 3, "redis:8", 2, "quay.io/speaker:1", Integer.MAX_VALUE), images.pods());
-        assertEquals(List.of("Deployment argocd/server", "StatefulSet other/controller", "DaemonSet argocd/speaker"), workloads.stream().map(workload -> workload.ref().toString()).toList());
+        assertEquals(
+                List.of("Deployment argocd/server", "StatefulSet other/controller", "DaemonSet argocd/speaker"),
+                workloads.stream().map(workload -> workload.ref().toString()).toList());
     }
 
     @Test

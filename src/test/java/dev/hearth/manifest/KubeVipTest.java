@@ -40,11 +40,14 @@ class KubeVipTest {
 
     @Test
     void namesWhatItWritesInTheOrderToApplyIt() {
-        assertEquals(List.of(
-                new ObjectRef("v1", "ServiceAccount", "kube-system", "kube-vip"),
-                new ObjectRef("rbac.authorization.k8s.io/v1", "ClusterRole", "", "system:kube-vip-role"),
-                new ObjectRef("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "", "system:kube-vip-binding"),
-                new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds")), manifests("eth0").stream().map(Manifest::ref).toList());
+        assertEquals(
+                List.of(
+                        new ObjectRef("v1", "ServiceAccount", "kube-system", "kube-vip"),
+                        new ObjectRef("rbac.authorization.k8s.io/v1", "ClusterRole", "", "system:kube-vip-role"),
+                        new ObjectRef(
+                                "rbac.authorization.k8s.io/v1", "ClusterRoleBinding", "", "system:kube-vip-binding"),
+                        new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds")),
+                manifests("eth0").stream().map(Manifest::ref).toList());
     }
 
     @Test
@@ -53,16 +56,22 @@ class KubeVipTest {
         assertFalse(daemonSet.contains("vip_interface"), daemonSet);
     }
 
-    /** vip_cidr is gone since v0.9.0; vip_address without vip_subnet ends v1.2 at once; the master role is gone from k3s. */
+    /**
+     * vip_cidr is gone since v0.9.0; vip_address without vip_subnet ends v1.2 at once; the master role is gone from
+     * k3s.
+     */
     @ParameterizedTest
     @CsvSource({"vip_cidr", "vip_address", "node-role.kubernetes.io/master", "status:", "null", "{}"})
     void doesNotSay(String word) {
-        assertFalse(manifests("eth0").stream().anyMatch(manifest -> manifest.yaml().contains(word)));
+        assertFalse(
+                manifests("eth0").stream().anyMatch(manifest -> manifest.yaml().contains(word)));
     }
 
     @Test
     void endsEachDocumentWithOneLineFeed() {
-        assertAll(manifests("eth0").stream().map(Manifest::yaml).map(yaml -> () -> assertTrue(yaml.endsWith("\n") && !yaml.endsWith("\n\n"), yaml)));
+        assertAll(manifests("eth0").stream()
+                .map(Manifest::yaml)
+                .map(yaml -> () -> assertTrue(yaml.endsWith("\n") && !yaml.endsWith("\n\n"), yaml)));
     }
 
     /** client-go's leader election panics for these. */

@@ -31,18 +31,28 @@ final class Schemas {
         Schemas schemas = of(component);
         List<String> faults = new ArrayList<>();
         for (Manifest manifest : manifests) {
-            faults.addAll(schemas.knows(manifest) ? schemas.faults(manifest) : List.of(manifest.ref() + ": of no known kind"));
+            faults.addAll(
+                    schemas.knows(manifest)
+                            ? schemas.faults(manifest)
+                            : List.of(manifest.ref() + ": of no known kind"));
         }
         return faults;
     }
 
     boolean knows(Manifest manifest) {
-        return kinds.path(manifest.ref().kind()).path("apiVersion").asText().equals(manifest.ref().apiVersion());
+        return kinds.path(manifest.ref().kind())
+                .path("apiVersion")
+                .asText()
+                .equals(manifest.ref().apiVersion());
     }
 
     List<String> faults(Manifest manifest) throws IOException {
         List<String> faults = new ArrayList<>();
-        check(manifest.ref().toString(), new YAMLMapper().readTree(manifest.yaml()).path("spec"), kinds.path(manifest.ref().kind()).path("spec"), faults);
+        check(
+                manifest.ref().toString(),
+                new YAMLMapper().readTree(manifest.yaml()).path("spec"),
+                kinds.path(manifest.ref().kind()).path("spec"),
+                faults);
         return faults;
     }
 
@@ -63,14 +73,19 @@ final class Schemas {
             faults.add(at + ": no " + schema.path("type"));
             return;
         }
-        schema.path("required").forEach(key -> faults.addAll(value.has(key.asText()) ? List.of() : List.of(at + ": without " + key.asText())));
+        schema.path("required")
+                .forEach(key ->
+                        faults.addAll(value.has(key.asText()) ? List.of() : List.of(at + ": without " + key.asText())));
         if (schema.has("enum") && !schema.path("enum").valueStream().toList().contains(value)) {
             faults.add(at + ": " + value + " is none of " + schema.path("enum"));
         }
-        if (schema.has("pattern") && !value.asText().matches(schema.path("pattern").asText())) {
+        if (schema.has("pattern")
+                && !value.asText().matches(schema.path("pattern").asText())) {
             faults.add(at + ": " + value + " is not like " + schema.path("pattern"));
         }
-        if ((schema.has("minimum") && value.asLong() < schema.path("minimum").asLong()) || (schema.has("maximum") && value.asLong() > schema.path("maximum").asLong())) {
+        if ((schema.has("minimum") && value.asLong() < schema.path("minimum").asLong())
+                || (schema.has("maximum")
+                        && value.asLong() > schema.path("maximum").asLong())) {
             faults.add(at + ": " + value + " is out of range");
         }
         for (int i = 0; i < value.size() && value.isArray(); i++) {
@@ -80,7 +95,8 @@ final class Schemas {
             JsonNode known = schema.path("properties").path(field.getKey());
             JsonNode any = schema.path("additionalProperties");
             if (known.isMissingNode() && any.isMissingNode()) {
-                boolean free = schema.path("x-kubernetes-preserve-unknown-fields").asBoolean();
+                boolean free =
+                        schema.path("x-kubernetes-preserve-unknown-fields").asBoolean();
                 faults.addAll(free ? List.of() : List.of(at + ": nothing called " + field.getKey()));
             } else {
                 check(at + "." + field.getKey(), field.getValue(), known.isMissingNode() ? any : known, faults);

@@ -20,7 +20,13 @@ class SealedSecretTest {
     private static final SealingKeys KEYS = new SealingKeys(List.of(TestKeys.upstream()));
 
     private static SealedSecret wanted(Scope scope) {
-        return new SealedSecret("argocd", "repository", "Opaque", Map.of("argocd.argoproj.io/secret-type", "repository"), Map.of("password", Secret.of("canary")), scope);
+        return new SealedSecret(
+                "argocd",
+                "repository",
+                "Opaque",
+                Map.of("argocd.argoproj.io/secret-type", "repository"),
+                Map.of("password", Secret.of("canary")),
+                scope);
     }
 
     private static LiveObject live(Manifest manifest) {
@@ -30,16 +36,31 @@ class SealedSecretTest {
     @Test
     void everyScopeFitsUpstreamsSchema() throws Exception {
         for (Scope scope : Scope.values()) {
-            assertEquals(List.of(), Schemas.faults("sealed-secrets", List.of(wanted(scope).seal(KEYS, Optional.empty()))), scope.toString());
+            assertEquals(
+                    List.of(),
+                    Schemas.faults("sealed-secrets", List.of(wanted(scope).seal(KEYS, Optional.empty()))),
+                    scope.toString());
         }
     }
 
     @Test
     void theSchemaFindsWhatUpstreamWouldRefuse() throws Exception {
         Manifest sealed = wanted(Scope.STRICT).seal(KEYS, Optional.empty());
-        for (String[] change : new String[][] {{"encryptedData:", "data:"}, {"encryptedData:", "encrypted:"}, {"template:", "templates:"}, {"\n    type:", "\n    kind:"}, {"labels:\n        ", "labels: 7\n      more:\n        "}}) {
+        for (String[] change : new String[][] {
+            {"encryptedData:", "data:"},
+            {"encryptedData:", "encrypted:"},
+            {"template:", "templates:"},
+            {"\n    type:", "\n    kind:"},
+            {"labels:\n        ", "labels: 7\n      more:\n        "}
+        }) {
             assertTrue(sealed.yaml().contains(change[0]), sealed.yaml());
-            assertFalse(Schemas.faults("sealed-secrets", List.of(new Manifest(sealed.ref(), sealed.yaml().replace(change[0], change[1])))).isEmpty(), change[1]);
+            assertFalse(
+                    Schemas.faults(
+                                    "sealed-secrets",
+                                    List.of(new Manifest(
+                                            sealed.ref(), sealed.yaml().replace(change[0], change[1]))))
+                            .isEmpty(),
+                    change[1]);
         }
     }
 
@@ -48,7 +69,9 @@ class SealedSecretTest {
         Manifest first = wanted(Scope.STRICT).seal(KEYS, Optional.empty());
         assertFalse(first.yaml().contains("canary"));
         assertEquals(first, wanted(Scope.STRICT).seal(KEYS, Optional.of(live(first))));
-        assertFalse(first.equals(wanted(Scope.STRICT).seal(KEYS, Optional.empty())), "sealing the same twice gives other bytes");
+        assertFalse(
+                first.equals(wanted(Scope.STRICT).seal(KEYS, Optional.empty())),
+                "sealing the same twice gives other bytes");
         Manifest wide = wanted(Scope.CLUSTER_WIDE).seal(KEYS, Optional.of(live(first)));
         String text = live(wide).texts("spec", "encryptedData").get("password");
         assertEquals(Optional.of(Secret.of("canary")), KEYS.unseal(text, Scope.CLUSTER_WIDE, "argocd", "repository"));

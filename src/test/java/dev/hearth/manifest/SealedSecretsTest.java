@@ -25,7 +25,10 @@ class SealedSecretsTest {
                 spec: {template: {spec: {containers: [{name: sealed-secrets-controller, args: [], command: [controller]}]}}}
                 """));
         assertFalse(installed.getFirst().yaml().contains("args"));
-        Map<?, ?> container = (Map<?, ?>) ((List<?>) Documents.at(Documents.content(installed.getLast()), "spec", "template", "spec").get("containers")).getFirst();
+        Map<?, ?> container =
+                (Map<?, ?>) ((List<?>) Documents.at(Documents.content(installed.getLast()), "spec", "template", "spec")
+                                .get("containers"))
+                        .getFirst();
         assertEquals(List.of("--key-renew-period=0"), container.get("args"));
     }
 }

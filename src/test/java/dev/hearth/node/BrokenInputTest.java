@@ -20,10 +20,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a Hearth leaves that is killed while it sends: its scripts run here, by this machine's sh, with an input that ends too early. */
+/**
+ * What a Hearth leaves that is killed while it sends: its scripts run here, by this machine's sh, with an input that
+ * ends too early.
+ */
 class BrokenInputTest {
     private static final RunLock LOCK = new RunLock("run-1", "me@desk", "desk-1", 42, Instant.EPOCH);
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
+
     private Path file;
 
     @BeforeEach
@@ -66,7 +72,10 @@ class BrokenInputTest {
     }
 
     private static int run(RemoteCommand command, byte[] input) throws IOException, InterruptedException {
-        Process sh = new ProcessBuilder(command.words()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        Process sh = new ProcessBuilder(command.words())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         try (OutputStream in = sh.getOutputStream()) {
             in.write(input);
         }

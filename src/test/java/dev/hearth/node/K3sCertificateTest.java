@@ -13,13 +13,15 @@ import org.junit.jupiter.api.Test;
 public class K3sCertificateTest {
     /** Of {@link #FILE}. */
     public static final Instant END = Instant.parse("2026-12-23T03:21:13Z");
+
     private static final String DER = """
             MIIBbDCCAROgAwIBAgIUDyQAIb6EkuX6yTFcvY/6L2IDN3wwCgYIKoZIzj0EAwIwDDEKMAgGA1UEAwwBazAeFw0yNjEyMjIwMzIxMTNaFw0yNjEyMjMwMzIxMTNa
             MAwxCjAIBgNVBAMMAWswWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAAS4FMCfm0IppDZ2BpqUAoVWnRx+CfzRiUTetSDFeKCIQnBR8o4hm1Xv+HYcKFMqhJJbEJRt
             C5JJpYnsBRh++Cpuo1MwUTAdBgNVHQ4EFgQU+RUawWt/m9l4gTgdZLcZzuiWvE4wHwYDVR0jBBgwFoAU+RUawWt/m9l4gTgdZLcZzuiWvE4wDwYDVR0TAQH/BAUw
             AwEB/zAKBggqhkjOPQQDAgNHADBEAiAFPU0DXm36qC8c5BLMGHIsCjaE1QgQ4sYalvYfT9LXgAIgdsSKF5wq2v8IWcOR9utNdfBr134l0Y+Rya3HAPcpuZM=""";
     /** As k3s's files are: the certificate, and who signed it. */
-    public static final String FILE = base64("-----BEGIN CERTIFICATE-----\n" + DER + "\n-----END CERTIFICATE-----\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
+    public static final String FILE = base64("-----BEGIN CERTIFICATE-----\n" + DER
+            + "\n-----END CERTIFICATE-----\n-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n");
 
     private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII));
@@ -35,8 +37,12 @@ public class K3sCertificateTest {
 
     @Test
     void aKubeconfigSaysUntilWhenItOpens() {
-        assertEquals(Optional.of(END), K3sCertificate.end(Secret.of("kind: Config\nusers:\n- user:\n    client-certificate-data: " + FILE + "\n    client-key-data: a2V5\n")));
+        assertEquals(
+                Optional.of(END),
+                K3sCertificate.end(Secret.of("kind: Config\nusers:\n- user:\n    client-certificate-data: " + FILE
+                        + "\n    client-key-data: a2V5\n")));
         assertEquals(Optional.of(END), K3sCertificate.end(Secret.of("client-certificate-data: \"" + FILE + "\"\n")));
-        assertEquals(Optional.empty(), K3sCertificate.end(Secret.of("kind: Config\nusers:\n- user:\n    token: abc\n")));
+        assertEquals(
+                Optional.empty(), K3sCertificate.end(Secret.of("kind: Config\nusers:\n- user:\n    token: abc\n")));
     }
 }

@@ -59,12 +59,15 @@ class K3sConfigTest {
         assertEquals(List.of("node-ip"), WANTED.with("node-ip", "192.168.5.12").differences(WANTED));
         assertEquals(List.of("extra"), WANTED.with("extra", "1").differences(WANTED));
         assertEquals(List.of("extra"), WANTED.differences(WANTED.with("extra", List.of("1"))));
-        assertEquals(List.of("hearth-cluster"), new K3sConfig("other", WANTED.values(), WANTED.lists()).differences(WANTED));
+        assertEquals(
+                List.of("hearth-cluster"), new K3sConfig("other", WANTED.values(), WANTED.lists()).differences(WANTED));
     }
 
     @Test
     void aLineFeedCannotBeSmuggledIn() {
-        assertThrows(IllegalArgumentException.class, () -> WANTED.with("token", "x\nserver: evil").render());
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> WANTED.with("token", "x\nserver: evil").render());
     }
 
     @Test

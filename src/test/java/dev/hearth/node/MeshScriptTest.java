@@ -29,7 +29,9 @@ class MeshScriptTest {
     @Test
     void nobodyBehindAPortIsRefused() throws Exception {
         int tcp = freeTcp();
-        assertEquals(List.of("127.0.0.1 tcp " + tcp + " refused"), run("", "tcp:" + tcp + ":127.0.0.1", "1500").all("mesh"));
+        assertEquals(
+                List.of("127.0.0.1 tcp " + tcp + " refused"),
+                run("", "tcp:" + tcp + ":127.0.0.1", "1500").all("mesh"));
     }
 
     @Test
@@ -42,8 +44,11 @@ class MeshScriptTest {
         }
     }
 
-    private static Survey run(String callers, String knocks, String mtu) throws IOException, InterruptedException, ProblemException {
-        Process perl = new ProcessBuilder("perl", "-e", Scripts.MESH, callers, knocks, mtu).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    private static Survey run(String callers, String knocks, String mtu)
+            throws IOException, InterruptedException, ProblemException {
+        Process perl = new ProcessBuilder("perl", "-e", Scripts.MESH, callers, knocks, mtu)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
         String output = new String(perl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, perl.waitFor());
         return Survey.parse("here", output);

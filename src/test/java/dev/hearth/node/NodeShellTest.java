@@ -16,9 +16,14 @@ import org.junit.jupiter.api.Test;
 
 class NodeShellTest {
     private static Problem failure(String words) {
-        RemoteHost host = (RemoteHost) Proxy.newProxyInstance(NodeShellTest.class.getClassLoader(), new Class<?>[] {RemoteHost.class},
+        RemoteHost host = (RemoteHost) Proxy.newProxyInstance(
+                NodeShellTest.class.getClassLoader(),
+                new Class<?>[] {RemoteHost.class},
                 (proxy, method, arguments) -> new CommandResult(1, "", words));
-        return assertThrows(ProblemException.class, () -> new NodeShell("node2", host).write("/etc/x", "0600", Secret.of("a"))).problem();
+        return assertThrows(
+                        ProblemException.class,
+                        () -> new NodeShell("node2", host).write("/etc/x", "0600", Secret.of("a")))
+                .problem();
     }
 
     @Test

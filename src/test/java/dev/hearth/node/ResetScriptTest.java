@@ -21,9 +21,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a reset leaves on a server's disk, in this machine's own shell; systemd and k3s are played. */
 @EnabledOnOs(OS.LINUX)
 class ResetScriptTest {
-    private static final String DONE = "echo 'Managed etcd cluster membership has been reset, restart without --cluster-reset flag now'";
+    private static final String DONE =
+            "echo 'Managed etcd cluster membership has been reset, restart without --cluster-reset flag now'";
     /** As k3s does before it reads the snapshot. */
-    private static final String ASIDE = "mv \"$DB/etcd\" \"$DB/etcd-old-1\"; mkdir \"$DB/etcd\"; echo half > \"$DB/etcd/half\"; cp \"$DB/../hearth-restore\" \"$DB/../meanwhile\"\n";
+    private static final String ASIDE =
+            "mv \"$DB/etcd\" \"$DB/etcd-old-1\"; mkdir \"$DB/etcd\"; echo half > \"$DB/etcd/half\"; cp \"$DB/../hearth-restore\" \"$DB/../meanwhile\"\n";
 
     @TempDir
     Path folder;
@@ -31,9 +33,12 @@ class ResetScriptTest {
     @BeforeEach
     void server() throws Exception {
         Files.createDirectories(folder.resolve("bin"));
-        Files.writeString(Files.createDirectories(folder.resolve("server/db/etcd")).resolve("data"), "old");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("server/db/etcd")).resolve("data"), "old");
         program("systemctl", "exit 3");
-        program("systemd-run", "while [ \"$1\" != sh ]; do shift; done\ncase $3 in *'${'*|*'$$'*) echo 'systemd would fill it' >&2; exit 1;; esac\n\"$@\"");
+        program(
+                "systemd-run",
+                "while [ \"$1\" != sh ]; do shift; done\ncase $3 in *'${'*|*'$$'*) echo 'systemd would fill it' >&2; exit 1;; esac\n\"$@\"");
     }
 
     @Test
@@ -74,7 +79,9 @@ class ResetScriptTest {
     /** Its unit goes on when its run is stopped. */
     @Test
     void oneThatIsStillAtWorkForAnotherSnapshotEndsFirst() throws Exception {
-        program("systemctl", "[ -e \"$DB/busy\" ] || exit 3\nrm \"$DB/busy\"\necho 'other restored' > \"$DB/../hearth-restore\"");
+        program(
+                "systemctl",
+                "[ -e \"$DB/busy\" ] || exit 3\nrm \"$DB/busy\"\necho 'other restored' > \"$DB/../hearth-restore\"");
         Files.createFile(folder.resolve("server/db/busy"));
         program("k3s", ASIDE + DONE);
         assertEquals(0, reset());
@@ -108,8 +115,12 @@ class ResetScriptTest {
     }
 
     private int reset(String snapshot) throws Exception {
-        List<String> words = new ArrayList<>(SnapshotCommands.reset(folder.resolve("run/reset.yaml").toString(), snapshot, "snap restored", "snap resetting").words());
-        words.replaceAll(word -> word.equals(K3sPaths.RESTORE) ? folder.resolve("server/hearth-restore").toString() : word);
+        List<String> words = new ArrayList<>(SnapshotCommands.reset(
+                        folder.resolve("run/reset.yaml").toString(), snapshot, "snap restored", "snap resetting")
+                .words());
+        words.replaceAll(word -> word.equals(K3sPaths.RESTORE)
+                ? folder.resolve("server/hearth-restore").toString()
+                : word);
         ProcessBuilder shell = new ProcessBuilder(words).inheritIO();
         shell.environment().merge("PATH", folder.resolve("bin").toString(), (path, own) -> own + ":" + path);
         shell.environment().put("DB", folder.resolve("server/db").toString());

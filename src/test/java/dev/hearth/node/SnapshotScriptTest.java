@@ -32,7 +32,8 @@ class SnapshotScriptTest {
     @Test
     void filesAreSnapshotsAndHalfWrittenOnesAndFoldersAreNot() throws Exception {
         Instant made = Instant.parse("2026-11-22T12:00:04Z");
-        Files.setLastModifiedTime(Files.writeString(folder.resolve("etcd-snapshot-node1-1795348804"), "12345"), FileTime.from(made));
+        Files.setLastModifiedTime(
+                Files.writeString(folder.resolve("etcd-snapshot-node1-1795348804"), "12345"), FileTime.from(made));
         Files.writeString(folder.resolve("on-demand-node1-1.part"), "1");
         Files.writeString(folder.resolve("my own copy"), "1");
         Files.createDirectory(folder.resolve("old"));
@@ -45,8 +46,11 @@ class SnapshotScriptTest {
     @Test
     void whatAServerHasNowIsOneUnlessARestoreLeftItWithNobodyKnowsWhat() throws Exception {
         Path snapshots = Files.createDirectories(folder.resolve("db/snapshots"));
-        Files.writeString(Files.createDirectories(folder.resolve("db/etcd/member/snap")).resolve("db"), "123");
-        assertEquals(List.of("now@node1"), list(snapshots).stream().map(Snapshot::name).toList());
+        Files.writeString(
+                Files.createDirectories(folder.resolve("db/etcd/member/snap")).resolve("db"), "123");
+        assertEquals(
+                List.of("now@node1"),
+                list(snapshots).stream().map(Snapshot::name).toList());
         assertEquals(Snapshot.By.NOW, list(snapshots).getFirst().by());
         for (String mark : List.of("now@node1 resetting 1\n", "now@node1 restored 1\n")) {
             Files.writeString(folder.resolve("hearth-restore"), mark);
@@ -60,7 +64,8 @@ class SnapshotScriptTest {
 
     @Test
     void theNameTellsWhoTookIt() {
-        assertEquals(Snapshot.By.HEARTH, new Snapshot("node1", "hearth-20261122-120000-node1-1", 1, Instant.EPOCH).by());
+        assertEquals(
+                Snapshot.By.HEARTH, new Snapshot("node1", "hearth-20261122-120000-node1-1", 1, Instant.EPOCH).by());
         assertEquals(Snapshot.By.HAND, new Snapshot("node1", "on-demand-node1-1", 1, Instant.EPOCH).by());
     }
 }

@@ -30,14 +30,21 @@ class TogetherTest {
     @Test
     void eachSaysWhatItWouldSayByItself() throws Exception {
         Together all = Together.of(QUESTIONS);
-        assertEquals(List.of(new CommandResult(0, "it's|a \\ b|$HOME\n|", ""), new CommandResult(44, "no line feed", "why, on two\nlines\n"),
-                new CommandResult(0, "", ""), new CommandResult(0, "end 0\n", "")), all.answers(run(all.command())));
+        assertEquals(
+                List.of(
+                        new CommandResult(0, "it's|a \\ b|$HOME\n|", ""),
+                        new CommandResult(44, "no line feed", "why, on two\nlines\n"),
+                        new CommandResult(0, "", ""),
+                        new CommandResult(0, "end 0\n", "")),
+                all.answers(run(all.command())));
     }
 
     @Test
     void whatWasNotReachedHasNoAnswer() {
         Together all = new Together(QUESTIONS, "mark");
-        assertEquals(List.of(new CommandResult(0, "one", "")), all.answers(new CommandResult(1, "one\nmark 0\ntwo", "\nmark\n")));
+        assertEquals(
+                List.of(new CommandResult(0, "one", "")),
+                all.answers(new CommandResult(1, "one\nmark 0\ntwo", "\nmark\n")));
         assertEquals(List.of(), all.answers(new CommandResult(127, "", "sh: not found\n")));
     }
 }

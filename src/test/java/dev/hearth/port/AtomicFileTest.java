@@ -65,7 +65,8 @@ class AtomicFileTest {
 
     @Test
     void followsALink() throws Exception {
-        Path real = Files.writeString(Files.createDirectory(folder.resolve("dotfiles")).resolve("config"), "old\n");
+        Path real = Files.writeString(
+                Files.createDirectory(folder.resolve("dotfiles")).resolve("config"), "old\n");
         Path link = Files.createSymbolicLink(folder.resolve("config"), real);
         AtomicFile.replace(link, "new\n".getBytes(StandardCharsets.UTF_8));
         assertTrue(Files.isSymbolicLink(link));
@@ -85,9 +86,20 @@ class AtomicFileTest {
     }
 
     private static int write(String limit, String mode, int lines, Path file) throws Exception {
-        Process process = new ProcessBuilder("sh", "-c", limit + "exec \"$0\" -XX:-UsePerfData -XX:TieredStopAtLevel=1 -cp \"$1\" \"$2\" \"$3\" \"$4\" \"$5\"",
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), System.getProperty("java.class.path"),
-                Writer.class.getName(), mode, String.valueOf(lines), file.toString()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+        Process process = new ProcessBuilder(
+                        "sh",
+                        "-c",
+                        limit
+                                + "exec \"$0\" -XX:-UsePerfData -XX:TieredStopAtLevel=1 -cp \"$1\" \"$2\" \"$3\" \"$4\" \"$5\"",
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        System.getProperty("java.class.path"),
+                        Writer.class.getName(),
+                        mode,
+                        String.valueOf(lines),
+                        file.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
         assertTrue(process.waitFor(60, TimeUnit.SECONDS));
         return process.exitValue();
     }

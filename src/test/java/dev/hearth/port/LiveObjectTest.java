@@ -14,11 +14,36 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LiveObjectTest {
-    private static final LiveObject OBJECT = of("Certificate", Map.of(
-            "metadata", Map.of("uid", "42", "generation", 3, "creationTimestamp", "2026-01-02T03:04:05Z", "labels", Map.of("app", "x", "n", 1)),
-            "spec", Map.of("names", List.of("a", Map.of("name", "b")), "ready", true),
-            "status", Map.of("conditions", List.of(
-                    Map.of("type", "Issuing", "status", "True", "reason", "Pending", "message", "waiting", "observedGeneration", 2), Map.of("type", "Ready")))));
+    private static final LiveObject OBJECT = of(
+            "Certificate",
+            Map.of(
+                    "metadata",
+                            Map.of(
+                                    "uid",
+                                    "42",
+                                    "generation",
+                                    3,
+                                    "creationTimestamp",
+                                    "2026-01-02T03:04:05Z",
+                                    "labels",
+                                    Map.of("app", "x", "n", 1)),
+                    "spec", Map.of("names", List.of("a", Map.of("name", "b")), "ready", true),
+                    "status",
+                            Map.of(
+                                    "conditions",
+                                    List.of(
+                                            Map.of(
+                                                    "type",
+                                                    "Issuing",
+                                                    "status",
+                                                    "True",
+                                                    "reason",
+                                                    "Pending",
+                                                    "message",
+                                                    "waiting",
+                                                    "observedGeneration",
+                                                    2),
+                                            Map.of("type", "Ready")))));
 
     @Test
     void valuesAreReadByTheirPath() {
@@ -47,7 +72,11 @@ class LiveObjectTest {
 
     @Test
     void ofAListOnlyMappingsAreItems() {
-        assertEquals(List.of(Optional.of("b")), OBJECT.items("spec", "names").stream().map(item -> item.text("name")).toList());
+        assertEquals(
+                List.of(Optional.of("b")),
+                OBJECT.items("spec", "names").stream()
+                        .map(item -> item.text("name"))
+                        .toList());
     }
 
     @Test
@@ -69,22 +98,46 @@ class LiveObjectTest {
         "Deployment,  2, 5, 5, 2, 1, false",
         "StatefulSet, 1, 1, 1, 1, 1, true",
         "DaemonSet,   3, 1, 1, 3, 3, true",
-        "DaemonSet,   3, 1, 1, 2, 3, false"})
-    void aRolloutIsCompleteWhenTheControllerSawTheNewestTemplateAndAllPodsOfItAreReady(String kind, int wanted, int generation, int observed, int updated, int ready, boolean complete) {
+        "DaemonSet,   3, 1, 1, 2, 3, false"
+    })
+    void aRolloutIsCompleteWhenTheControllerSawTheNewestTemplateAndAllPodsOfItAreReady(
+            String kind, int wanted, int generation, int observed, int updated, int ready, boolean complete) {
         Map<String, Object> status = kind.equals("DaemonSet")
-                ? Map.of("observedGeneration", observed, "desiredNumberScheduled", wanted, "updatedNumberScheduled", updated, "numberReady", ready)
+                ? Map.of(
+                        "observedGeneration",
+                        observed,
+                        "desiredNumberScheduled",
+                        wanted,
+                        "updatedNumberScheduled",
+                        updated,
+                        "numberReady",
+                        ready)
                 : Map.of("observedGeneration", observed, "updatedReplicas", updated, "readyReplicas", ready);
-        RolloutStatus rollout = of(kind, Map.of("metadata", Map.of("generation", generation), "spec", Map.of("replicas", wanted), "status", status)).rollout();
+        RolloutStatus rollout = of(
+                        kind,
+                        Map.of(
+                                "metadata",
+                                Map.of("generation", generation),
+                                "spec",
+                                Map.of("replicas", wanted),
+                                "status",
+                                status))
+                .rollout();
         assertEquals(wanted, rollout.wanted());
         assertEquals(complete, rollout.complete(), rollout.toString());
     }
 
     @Test
     void aDeploymentWithoutANumberWantsOneAndNoneIsReadyYet() {
-        RolloutStatus rollout = of("Deployment", Map.of("metadata", Map.of("generation", 1))).rollout();
+        RolloutStatus rollout =
+                of("Deployment", Map.of("metadata", Map.of("generation", 1))).rollout();
         assertEquals(1, rollout.wanted());
         assertFalse(rollout.complete());
-        assertEquals(0, of("Deployment", Map.of("spec", Map.of("replicas", 0))).rollout().wanted());
+        assertEquals(
+                0,
+                of("Deployment", Map.of("spec", Map.of("replicas", 0)))
+                        .rollout()
+                        .wanted());
     }
 
     private static LiveObject of(String kind, Map<String, Object> content) {

@@ -54,10 +54,28 @@ class ManifestTest {
 
     @Test
     void thereAreNoTwoContentsWithOneSum() {
-        List<Map<String, Object>> contents = List.of(map("a", "b"), map("a", "b, c"), map("a", null), map("a", "null"), map("a", 1), map("a", "1"), map("a", true), map("a", "true"),
-                map("a", List.of()), map("a", Map.of()), map("a", List.of("b", "c")), map("a", List.of("bc")), map("a", List.of("b", List.of("c"))), map("a", Arrays.asList("b", null)),
-                map("a", map("b", "c")), map("a", List.of(map("b", "c"))), map("ab", ""), map("a", "="));
-        assertEquals(contents.size(), contents.stream().map(content -> of(content).sum()).distinct().count());
+        List<Map<String, Object>> contents = List.of(
+                map("a", "b"),
+                map("a", "b, c"),
+                map("a", null),
+                map("a", "null"),
+                map("a", 1),
+                map("a", "1"),
+                map("a", true),
+                map("a", "true"),
+                map("a", List.of()),
+                map("a", Map.of()),
+                map("a", List.of("b", "c")),
+                map("a", List.of("bc")),
+                map("a", List.of("b", List.of("c"))),
+                map("a", Arrays.asList("b", null)),
+                map("a", map("b", "c")),
+                map("a", List.of(map("b", "c"))),
+                map("ab", ""),
+                map("a", "="));
+        assertEquals(
+                contents.size(),
+                contents.stream().map(content -> of(content).sum()).distinct().count());
         assertEquals(of(map("a", "b")).sum(), of(map("a", "b")).sum());
     }
 
@@ -65,6 +83,10 @@ class ManifestTest {
     void isEqualByNameAndText() {
         assertEquals(new Manifest(REF, "{a=b}\n"), of(map("a", "b")));
         assertNotEquals(new Manifest(REF, "{a=c}\n"), of(map("a", "b")));
-        assertEquals(2, Stream.of(new Manifest(REF, "x"), new Manifest(REF, "y"), new Manifest(REF, "x")).distinct().count());
+        assertEquals(
+                2,
+                Stream.of(new Manifest(REF, "x"), new Manifest(REF, "y"), new Manifest(REF, "x"))
+                        .distinct()
+                        .count());
     }
 }

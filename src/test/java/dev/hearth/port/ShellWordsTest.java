@@ -19,15 +19,48 @@ class ShellWordsTest {
     @Test
     void theShellReadsEveryWordBackAsItWas() throws Exception {
         List<String> words = List.of(
-                "plain", "", " ", "-n", "--", "two words", "it's", "'", "''", "\"", "a\\b", "\\", "\\'", "$HOME", "`id`", "$(id)", "!", "*", "~",
-                "#x", "a;b", "a&b", "a|b", "<", ">", "\n", "line\nline\n", "\t", "ä€😀", "%s", "{a,b}", "x=y", "\r");
+                "plain",
+                "",
+                " ",
+                "-n",
+                "--",
+                "two words",
+                "it's",
+                "'",
+                "''",
+                "\"",
+                "a\\b",
+                "\\",
+                "\\'",
+                "$HOME",
+                "`id`",
+                "$(id)",
+                "!",
+                "*",
+                "~",
+                "#x",
+                "a;b",
+                "a&b",
+                "a|b",
+                "<",
+                ">",
+                "\n",
+                "line\nline\n",
+                "\t",
+                "ä€😀",
+                "%s",
+                "{a,b}",
+                "x=y",
+                "\r");
         assertEquals(words, readBack(words));
         assertEquals(words, readBack("printf '%s\\0' " + ShellWords.readable(words.toArray())));
     }
 
     @Test
     void aPersonReadsPlainWordsWithoutQuotes() {
-        assertEquals("node1 /etc/rancher/k3s/config.yaml 0600 a=b", ShellWords.readable("node1", "/etc/rancher/k3s/config.yaml", "0600", "a=b"));
+        assertEquals(
+                "node1 /etc/rancher/k3s/config.yaml 0600 a=b",
+                ShellWords.readable("node1", "/etc/rancher/k3s/config.yaml", "0600", "a=b"));
         assertEquals("'~' '' 'two words' 'it'\\''s'", ShellWords.readable("~", "", "two words", "it's"));
     }
 
@@ -38,8 +71,11 @@ class ShellWordsTest {
         for (int i = 0; i < 500; i++) {
             StringBuilder word = new StringBuilder();
             for (int length = random.nextInt(12); length > 0; length--) {
-                word.append("'\\\"$`!\n -*?[]{}()<>|&;#~=%ä😀a".codePoints().skip(random.nextInt(30)).findFirst().stream()
-                        .mapToObj(Character::toString).findFirst().orElse("z"));
+                word.append("'\\\"$`!\n -*?[]{}()<>|&;#~=%ä😀a"
+                        .codePoints().skip(random.nextInt(30)).findFirst().stream()
+                                .mapToObj(Character::toString)
+                                .findFirst()
+                                .orElse("z"));
             }
             words.add(word.toString());
         }
@@ -58,7 +94,8 @@ class ShellWordsTest {
     }
 
     private static List<String> readBack(String line) throws Exception {
-        Process sh = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
+        Process sh =
+                new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
         String said = new String(sh.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals(0, sh.waitFor(), said);
         List<String> found = new ArrayList<>(List.of(said.split("\0", -1)));

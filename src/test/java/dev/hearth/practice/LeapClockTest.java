@@ -23,7 +23,10 @@ class LeapClockTest {
         Instant began = clock.now();
         clock.sleep(Duration.ofDays(1));
         Duration passed = Duration.between(began, clock.now());
-        assertTrue(passed.compareTo(Duration.ofDays(1)) >= 0 && passed.compareTo(Duration.ofDays(1).plusSeconds(1)) < 0, passed.toString());
+        assertTrue(
+                passed.compareTo(Duration.ofDays(1)) >= 0
+                        && passed.compareTo(Duration.ofDays(1).plusSeconds(1)) < 0,
+                passed.toString());
         assertEquals(clock.now(), clock.now());
     }
 

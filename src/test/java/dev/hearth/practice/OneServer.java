@@ -18,12 +18,15 @@ final class OneServer {
     OneServer() throws InterruptedException {
         world.ask(now -> {
             node1.write(K3sPaths.BINARY, new PracticeNode.Content(Secret.of("k3s"), "0755"));
-            node1.write(K3sPaths.CONFIG, new PracticeNode.Content(K3sConfig.of("home").render(), "0600"));
+            node1.write(
+                    K3sPaths.CONFIG,
+                    new PracticeNode.Content(K3sConfig.of("home").render(), "0600"));
             node1.service().install(K3sPaths.SERVER_UNIT);
             node1.service().start(now);
             return node1;
         });
-        while (!world.<Boolean, RuntimeException>ask(now -> world.cluster().nodes(now).size() == 1 && world.cluster().ready(node1, now))) {
+        while (!world.<Boolean, RuntimeException>ask(
+                now -> world.cluster().nodes(now).size() == 1 && world.cluster().ready(node1, now))) {
             world.pass(Duration.ofSeconds(1));
         }
     }

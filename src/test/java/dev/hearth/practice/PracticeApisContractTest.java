@@ -8,7 +8,8 @@ import dev.hearth.port.ClusterApis;
 import java.util.List;
 
 class PracticeApisContractTest extends ApisContract {
-    private final World world = new World(new PracticeClock(100), List.of(new PracticeNode("node1", Ipv4.of("192.168.5.11"))));
+    private final World world =
+            new World(new PracticeClock(100), List.of(new PracticeNode("node1", Ipv4.of("192.168.5.11"))));
 
     @Override
     protected ClusterApis apis() {

@@ -12,9 +12,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class PracticeArtifactsContractTest extends ArtifactsContract {
     private static final Map<Provenance, Download> FILES = Map.of(
-            Provenance.PINNED, new Download("k3s v1.36.3+k3s1 (amd64)", "https://github.com/k3s", "ab12".repeat(16), null),
-            Provenance.PUBLISHED, new Download("k3s v1.36.3+k3s1 (arm64)", "https://github.com/k3s-arm64", null, "https://github.com/sums"),
-            Provenance.FIRST_SEEN, new Download("k3s v1.36.3+k3s1 install.sh", "https://get.k3s.io/install.sh", null, null));
+            Provenance.PINNED,
+                    new Download("k3s v1.36.3+k3s1 (amd64)", "https://github.com/k3s", "ab12".repeat(16), null),
+            Provenance.PUBLISHED,
+                    new Download(
+                            "k3s v1.36.3+k3s1 (arm64)",
+                            "https://github.com/k3s-arm64",
+                            null,
+                            "https://github.com/sums"),
+            Provenance.FIRST_SEEN,
+                    new Download("k3s v1.36.3+k3s1 install.sh", "https://get.k3s.io/install.sh", null, null));
 
     @TempDir
     private Path folder;

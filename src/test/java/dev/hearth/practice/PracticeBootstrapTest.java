@@ -61,7 +61,13 @@ class PracticeBootstrapTest {
         assertEquals(Event.Outcome.READY, apply(controlPlane()), this::failures);
 
         try (ClusterApi api = api("192.168.5.200")) {
-            assertEquals(List.of("node1", "node2", "node3"), api.nodes().stream().filter(NodeStatus::ready).filter(NodeStatus::etcdVoter).map(NodeStatus::name).toList());
+            assertEquals(
+                    List.of("node1", "node2", "node3"),
+                    api.nodes().stream()
+                            .filter(NodeStatus::ready)
+                            .filter(NodeStatus::etcdVoter)
+                            .map(NodeStatus::name)
+                            .toList());
             assertEquals("v1.36.3+k3s1", api.version());
             assertTrue(api.daemonSet("kube-system", "kube-vip-ds").orElseThrow().complete());
         }
@@ -71,11 +77,16 @@ class PracticeBootstrapTest {
 
     @Test
     void thePreflightFindsNothingInTheWay() throws Exception {
-        Preflight.Report report = new NodePreflight(home.hosts(), home.network(), home.clock()::now).inspect(spec(controlPlane()));
+        Preflight.Report report =
+                new NodePreflight(home.hosts(), home.network(), home.clock()::now).inspect(spec(controlPlane()));
         assertEquals(List.of(), report.open(Decisions.NONE));
         home.set(Fault.VIP_TAKEN, true);
-        assertEquals(List.of("cluster/ip.vip.free"),
-                new NodePreflight(home.hosts(), home.network(), home.clock()::now).inspect(spec(controlPlane())).open(Decisions.NONE).stream().map(Preflight.Finding::id).toList());
+        assertEquals(
+                List.of("cluster/ip.vip.free"),
+                new NodePreflight(home.hosts(), home.network(), home.clock()::now)
+                        .inspect(spec(controlPlane())).open(Decisions.NONE).stream()
+                                .map(Preflight.Finding::id)
+                                .toList());
     }
 
     @Test
@@ -91,7 +102,9 @@ class PracticeBootstrapTest {
         assertEquals(Event.Outcome.READY, apply(controlPlane()), this::failures);
         assertEquals(Event.Outcome.READY, apply(withSpare()), this::failures);
         // The proof waits for kube-vip on the new server; its act changes nothing.
-        assertTrue(acts().stream().allMatch(step -> step.startsWith("node4/") || step.equals("cluster/verify")), () -> acts().toString());
+        assertTrue(
+                acts().stream().allMatch(step -> step.startsWith("node4/") || step.equals("cluster/verify")),
+                () -> acts().toString());
         assertTrue(acts().stream().anyMatch(step -> step.contains("join")), () -> acts().toString());
         try (ClusterApi api = api("192.168.5.200")) {
             assertEquals(4, api.nodes().size());
@@ -104,13 +117,22 @@ class PracticeBootstrapTest {
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         assertEquals(Event.Outcome.READY, apply(controlPlane().withNodes(nodes)), this::failures);
         try (ClusterApi api = api("192.168.5.200")) {
-            NodeStatus agent = api.nodes().stream().filter(node -> node.name().equals("node4")).findFirst().orElseThrow();
+            NodeStatus agent = api.nodes().stream()
+                    .filter(node -> node.name().equals("node4"))
+                    .findFirst()
+                    .orElseThrow();
             assertTrue(agent.ready() && !agent.etcdVoter());
-            String token = read("node1", "/var/lib/rancher/k3s/server/token").stdout().strip();
+            String token =
+                    read("node1", "/var/lib/rancher/k3s/server/token").stdout().strip();
             String config = read("node4", "/etc/rancher/k3s/config.yaml").stdout();
-            assertFalse(config.contains(token) || config.contains("::server:"), "an agent that was broken into must not join as a server");
-            assertTrue(config.contains(token.substring(0, token.indexOf("::")) + "::node:"), "and it knows the cluster's CA");
-            assertEquals(1, api.daemonSet("kube-system", "kube-vip-ds").orElseThrow().wanted());
+            assertFalse(
+                    config.contains(token) || config.contains("::server:"),
+                    "an agent that was broken into must not join as a server");
+            assertTrue(
+                    config.contains(token.substring(0, token.indexOf("::")) + "::node:"),
+                    "and it knows the cluster's CA");
+            assertEquals(
+                    1, api.daemonSet("kube-system", "kube-vip-ds").orElseThrow().wanted());
         }
     }
 
@@ -123,12 +145,19 @@ class PracticeBootstrapTest {
         assertEquals(Event.Outcome.READY, apply(controlPlane()), this::failures);
     }
 
-    /** Neither the checks nor the build ask about it; that it is still there in the end is said by who answers in the place of the API. */
+    /**
+     * Neither the checks nor the build ask about it; that it is still there in the end is said by who answers in the
+     * place of the API.
+     */
     @Test
     void aTakenVipThatTheUserKnowsOfStopsNothingButWhoeverNeedsIt() throws Exception {
         home.set(Fault.VIP_TAKEN, true);
         ClusterDraft known = controlPlane().withDecisions(Decisions.NONE.accept(List.of("lan/192.168.5.200"), true));
-        assertEquals(List.of(), new NodePreflight(home.hosts(), home.network(), home.clock()::now).inspect(spec(known)).open(known.decisions()));
+        assertEquals(
+                List.of(),
+                new NodePreflight(home.hosts(), home.network(), home.clock()::now)
+                        .inspect(spec(known))
+                        .open(known.decisions()));
         assertEquals(Event.Outcome.FAILED, apply(known));
         assertEquals(List.of(ProblemCode.API_NOT_KUBERNETES), failed());
         home.set(Fault.VIP_TAKEN, false);
@@ -165,7 +194,10 @@ class PracticeBootstrapTest {
         home.set(Fault.NODE_DIES, true);
         Thread mender = Thread.ofVirtual().start(() -> {
             try {
-                while (home.network().tcp(Ipv4.of("192.168.5.13"), 22, Duration.ofSeconds(1)).state() == dev.hearth.port.Network.Reach.State.OPEN) {
+                while (home.network()
+                                .tcp(Ipv4.of("192.168.5.13"), 22, Duration.ofSeconds(1))
+                                .state()
+                        == dev.hearth.port.Network.Reach.State.OPEN) {
                     home.clock().sleep(Duration.ofSeconds(1));
                 }
                 home.clock().sleep(Duration.ofSeconds(20));
@@ -188,18 +220,25 @@ class PracticeBootstrapTest {
     void theVipMovesAwayFromADeadHolderAndTheApiNeedsAMajority() throws Exception {
         assertEquals(Event.Outcome.READY, apply(controlPlane()), this::failures);
         try (ClusterApi api = api("192.168.5.200")) {
-            assertEquals("node1", api.leaseHolder("kube-system", "plndr-cp-lock").orElseThrow());
+            assertEquals(
+                    "node1", api.leaseHolder("kube-system", "plndr-cp-lock").orElseThrow());
             home.power("node1", false);
             until(() -> answers("192.168.5.200"));
-            assertEquals("node2", api.leaseHolder("kube-system", "plndr-cp-lock").orElseThrow());
-            until(() -> api.nodes().stream().anyMatch(node -> node.name().equals("node1") && "Unknown".equals(node.conditions().get("Ready"))));
+            assertEquals(
+                    "node2", api.leaseHolder("kube-system", "plndr-cp-lock").orElseThrow());
+            until(() -> api.nodes().stream()
+                    .anyMatch(node -> node.name().equals("node1")
+                            && "Unknown".equals(node.conditions().get("Ready"))));
 
             home.power("node2", false);
             assertTrue(!answers("192.168.5.13"), "one of three is no majority");
             home.power("node1", true);
             home.power("node2", true);
-            until(() -> answers("192.168.5.200") && api.nodes().stream().filter(NodeStatus::ready).count() == 3
-                    && api.daemonSet("kube-system", "kube-vip-ds").filter(RolloutStatus::complete).isPresent());
+            until(() -> answers("192.168.5.200")
+                    && api.nodes().stream().filter(NodeStatus::ready).count() == 3
+                    && api.daemonSet("kube-system", "kube-vip-ds")
+                            .filter(RolloutStatus::complete)
+                            .isPresent());
         }
         assertEquals(Event.Outcome.READY, apply(controlPlane()), this::failures);
         assertEquals(List.of(), acts());
@@ -212,16 +251,30 @@ class PracticeBootstrapTest {
         until(() -> answers("192.168.5.200"));
         assertEquals(Event.Outcome.FAILED, apply(withSpare()));
         assertEquals(List.of(ProblemCode.SSH_UNREACHABLE), failed(), "only what concerns node1 itself");
-        assertEquals(Set.of("node1/facts", "node1/prepare", "node1/upload-k3s", "node1/config", "node1/install", "node1/reload", "node1/replace", "node1/join-server", "cluster/verify"), skipped());
+        assertEquals(
+                Set.of(
+                        "node1/facts",
+                        "node1/prepare",
+                        "node1/upload-k3s",
+                        "node1/config",
+                        "node1/install",
+                        "node1/reload",
+                        "node1/replace",
+                        "node1/join-server",
+                        "cluster/verify"),
+                skipped());
         try (ClusterApi api = api("192.168.5.200", "node2")) {
             assertEquals(Set.of("node1", "node2", "node3", "node4"), voters(api));
         }
         home.power("node1", true);
         try (ClusterApi api = api("192.168.5.200", "node2")) {
-            until(() -> answers("192.168.5.11") && api.nodes().stream().filter(NodeStatus::ready).count() == 4);
+            until(() -> answers("192.168.5.11")
+                    && api.nodes().stream().filter(NodeStatus::ready).count() == 4);
         }
         assertEquals(Event.Outcome.READY, apply(withSpare()), this::failures);
-        assertTrue(acts().stream().allMatch(step -> step.startsWith("node1/join") || step.equals("cluster/verify")), () -> acts().toString());
+        assertTrue(
+                acts().stream().allMatch(step -> step.startsWith("node1/join") || step.equals("cluster/verify")),
+                () -> acts().toString());
     }
 
     @Test
@@ -231,12 +284,16 @@ class PracticeBootstrapTest {
         until(() -> answers("192.168.5.200"));
         home.reinstall("node1");
         home.power("node1", true);
-        until(() -> home.network().tcp(Ipv4.of("192.168.5.11"), 22, Duration.ofSeconds(1)).state() == dev.hearth.port.Network.Reach.State.OPEN);
+        until(() -> home.network()
+                        .tcp(Ipv4.of("192.168.5.11"), 22, Duration.ofSeconds(1))
+                        .state()
+                == dev.hearth.port.Network.Reach.State.OPEN);
         SshAccess access = spec(controlPlane()).firstServer().access();
         home.hosts().pin(access, home.hosts().hostKey(access));
         assertEquals(Event.Outcome.READY, apply(controlPlane()), this::failures);
         String config = read("node1", "/etc/rancher/k3s/config.yaml").stdout();
-        assertTrue(config.contains("server: \"https://192.168.5.200:6443\"") && !config.contains("cluster-init"), config);
+        assertTrue(
+                config.contains("server: \"https://192.168.5.200:6443\"") && !config.contains("cluster-init"), config);
         try (ClusterApi api = api("192.168.5.200", "node2")) {
             assertEquals(Set.of("node1", "node2", "node3"), voters(api));
         }
@@ -260,11 +317,16 @@ class PracticeBootstrapTest {
     }
 
     private static Set<String> voters(ClusterApi api) throws Exception {
-        return api.nodes().stream().filter(NodeStatus::etcdVoter).map(NodeStatus::name).collect(java.util.stream.Collectors.toSet());
+        return api.nodes().stream()
+                .filter(NodeStatus::etcdVoter)
+                .map(NodeStatus::name)
+                .collect(java.util.stream.Collectors.toSet());
     }
 
     private Set<String> skipped() {
-        return events.stream().filter(Event.StepSkipped.class::isInstance).map(event -> ((Event.StepSkipped) event).step().value())
+        return events.stream()
+                .filter(Event.StepSkipped.class::isInstance)
+                .map(event -> ((Event.StepSkipped) event).step().value())
                 .collect(java.util.stream.Collectors.toSet());
     }
 
@@ -287,11 +349,18 @@ class PracticeBootstrapTest {
     }
 
     private ClusterApi api(String address, String from) throws Exception {
-        return home.apis().open(address, dev.hearth.domain.secret.Secret.of(read(from, "/etc/rancher/k3s/k3s.yaml").stdout()));
+        return home.apis()
+                .open(
+                        address,
+                        dev.hearth.domain.secret.Secret.of(
+                                read(from, "/etc/rancher/k3s/k3s.yaml").stdout()));
     }
 
     private CommandResult read(String node, String path) throws Exception {
-        NodeSpec found = spec(withSpare()).nodes().stream().filter(each -> each.name().equals(node)).findFirst().orElseThrow();
+        NodeSpec found = spec(withSpare()).nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .findFirst()
+                .orElseThrow();
         return home.hosts().connect(found.access()).run(dev.hearth.node.NodeCommands.readFile(path));
     }
 
@@ -306,7 +375,9 @@ class PracticeBootstrapTest {
     }
 
     private static ClusterSpec spec(ClusterDraft draft) {
-        return java.util.Objects.requireNonNull(ClusterDrafts.check(draft).spec(), () -> ClusterDrafts.check(draft).problems().toString());
+        return java.util.Objects.requireNonNull(
+                ClusterDrafts.check(draft).spec(),
+                () -> ClusterDrafts.check(draft).problems().toString());
     }
 
     private Event.Outcome apply(ClusterDraft draft) throws Exception {
@@ -315,9 +386,17 @@ class PracticeBootstrapTest {
 
     private Event.Outcome run(ClusterDraft draft, Event.Mode mode) throws Exception {
         events.clear();
-        Ports ports = new Ports(home.hosts(), home.apis(), home.artifacts(), home.network(), home.kubeconfigs(), folder.resolve("kubeconfig"));
-        Plan plan = BootstrapRecipe.plan(spec(draft), PracticeReleases.ANY, ports, PracticeReleases.outside(home, folder));
-        RunHandle run = new Engine(home.clock(), Limits.usual()).start(plan, mode, new MemoryJournal(), entry -> events.add(event(entry)), line -> {});
+        Ports ports = new Ports(
+                home.hosts(),
+                home.apis(),
+                home.artifacts(),
+                home.network(),
+                home.kubeconfigs(),
+                folder.resolve("kubeconfig"));
+        Plan plan =
+                BootstrapRecipe.plan(spec(draft), PracticeReleases.ANY, ports, PracticeReleases.outside(home, folder));
+        RunHandle run = new Engine(home.clock(), Limits.usual())
+                .start(plan, mode, new MemoryJournal(), entry -> events.add(event(entry)), line -> {});
         return run.await();
     }
 
@@ -326,14 +405,23 @@ class PracticeBootstrapTest {
     }
 
     private List<String> acts() {
-        return events.stream().filter(Event.StepActing.class::isInstance).map(event -> ((Event.StepActing) event).step().value()).toList();
+        return events.stream()
+                .filter(Event.StepActing.class::isInstance)
+                .map(event -> ((Event.StepActing) event).step().value())
+                .toList();
     }
 
     private List<ProblemCode> failed() {
-        return events.stream().filter(Event.StepFailed.class::isInstance).map(event -> ((Event.StepFailed) event).problem().code()).toList();
+        return events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .map(event -> ((Event.StepFailed) event).problem().code())
+                .toList();
     }
 
     private String failures() {
-        return events.stream().filter(Event.StepFailed.class::isInstance).toList().toString();
+        return events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .toList()
+                .toString();
     }
 }

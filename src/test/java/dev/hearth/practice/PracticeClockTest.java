@@ -17,13 +17,16 @@ class PracticeClockTest {
     @Test
     void whoSleepsWakesSoonerWhenTimeRunsFaster() {
         PracticeClock clock = new PracticeClock(1);
-        CompletableFuture<Instant> woken = CompletableFuture.supplyAsync(() -> slept(clock)).orTimeout(20, TimeUnit.SECONDS);
+        CompletableFuture<Instant> woken =
+                CompletableFuture.supplyAsync(() -> slept(clock)).orTimeout(20, TimeUnit.SECONDS);
         assertFalse(woken.isDone());
         Instant before = clock.now();
         clock.run(10_000_000);
         assertFalse(clock.now().isBefore(before), "time never goes back");
         assertEquals(10_000_000, clock.factor());
-        assertTrue(woken.join().isAfter(before.plus(Duration.ofMinutes(50))), "it slept for as long as it wanted to, by this clock");
+        assertTrue(
+                woken.join().isAfter(before.plus(Duration.ofMinutes(50))),
+                "it slept for as long as it wanted to, by this clock");
     }
 
     private static Instant slept(PracticeClock clock) {

@@ -27,7 +27,8 @@ class PracticeHostsContractTest extends HostsContract {
 
     @Override
     protected SshAccess access() {
-        return new SshAccess("192.168.5.11", 22, PracticeHomelab.USER, new SshAccess.Login.Password(PASSWORD), SUDO, null);
+        return new SshAccess(
+                "192.168.5.11", 22, PracticeHomelab.USER, new SshAccess.Login.Password(PASSWORD), SUDO, null);
     }
 
     @Override

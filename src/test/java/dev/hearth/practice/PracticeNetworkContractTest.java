@@ -62,13 +62,17 @@ class PracticeNetworkContractTest extends NetworkContract {
     @Override
     protected At web() throws Exception {
         AddressPlan plan = new AddressPlan(LAN, VIP, AddressRange.of("192.168.5.201-192.168.5.220"), TRAEFIK);
-        home.api().apply(new Manifest(new ObjectRef("apps/v1", "Deployment", "metallb-system", "controller"),
-                "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: controller\n  namespace: metallb-system\n"));
+        home.api()
+                .apply(
+                        new Manifest(
+                                new ObjectRef("apps/v1", "Deployment", "metallb-system", "controller"),
+                                "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: controller\n  namespace: metallb-system\n"));
         home.world.pass(Duration.ofSeconds(20));
         for (Manifest manifest : MetalLb.pools(plan)) {
             home.api().apply(manifest);
         }
-        for (Manifest manifest : Traefik.install(plan, 1, new Releases.Component("v3.5.0", "docker.io/traefik:v3.5.0", Map.of()))) {
+        for (Manifest manifest :
+                Traefik.install(plan, 1, new Releases.Component("v3.5.0", "docker.io/traefik:v3.5.0", Map.of()))) {
             home.api().apply(manifest);
         }
         home.world.pass(Duration.ofSeconds(20));

@@ -9,7 +9,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 
 class PracticeObjectsContractTest extends ObjectsContract {
-    private static final Manifest CONTROLLER = new Manifest(new ObjectRef("apps/v1", "Deployment", "metallb-system", "controller"),
+    private static final Manifest CONTROLLER = new Manifest(
+            new ObjectRef("apps/v1", "Deployment", "metallb-system", "controller"),
             "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: controller\n  namespace: metallb-system\n");
     private OneServer home;
 
@@ -35,7 +36,8 @@ class PracticeObjectsContractTest extends ObjectsContract {
     protected void webhook(boolean answers) throws Exception {
         if (answers) {
             api().apply(CONTROLLER);
-            while (!home.world.<Boolean, RuntimeException>ask(now -> Controllers.ready(CONTROLLER.ref(), home.world.cluster(), now))) {
+            while (!home.world.<Boolean, RuntimeException>ask(
+                    now -> Controllers.ready(CONTROLLER.ref(), home.world.cluster(), now))) {
                 home.world.pass(Duration.ofSeconds(1));
             }
         }
@@ -43,7 +45,8 @@ class PracticeObjectsContractTest extends ObjectsContract {
 
     @Override
     protected Manifest guarded() {
-        return new Manifest(new ObjectRef("metallb.io/v1beta1", "IPAddressPool", "metallb-system", "lan"),
+        return new Manifest(
+                new ObjectRef("metallb.io/v1beta1", "IPAddressPool", "metallb-system", "lan"),
                 "apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata:\n  name: lan\n  namespace: metallb-system\nspec:\n  addresses:\n  - 192.168.5.201-192.168.5.220\n");
     }
 }

@@ -18,8 +18,17 @@ import org.jspecify.annotations.Nullable;
 /** Releases to play with. */
 public final class PracticeReleases {
     public static final Releases ANY = new Releases(
-            new Releases.K3s("v1.36.3+k3s1", new Download("k3s install script", "https://get.k3s.io/install.sh", null, null),
-                    Map.of(Arch.AMD64, new Download("k3s v1.36.3+k3s1 (amd64)", "https://github.com/k3s", null, "https://github.com/sums")), Map.of()),
+            new Releases.K3s(
+                    "v1.36.3+k3s1",
+                    new Download("k3s install script", "https://get.k3s.io/install.sh", null, null),
+                    Map.of(
+                            Arch.AMD64,
+                            new Download(
+                                    "k3s v1.36.3+k3s1 (amd64)",
+                                    "https://github.com/k3s",
+                                    null,
+                                    "https://github.com/sums")),
+                    Map.of()),
             new Releases.KubeVip("v1.2.3", "ghcr.io/kube-vip/kube-vip:v1.2.3"),
             Map.of(
                     "sealed-secrets", component("sealed-secrets", null, "manifest"),
@@ -32,11 +41,23 @@ public final class PracticeReleases {
 
     /** What lies beyond the played nodes and cluster. */
     static Outside outside(PracticeHomelab home, Path folder) {
-        return new Outside(new DnsRehearsal(home.dns(), home.nameServers(), home.clock()::now, home.clock()::sleep), home.git(), new Safe(home.kits(), home.secrets(), folder, KnownSums.inMemory(), SealingKey.PLAYED_BITS));
+        return new Outside(
+                new DnsRehearsal(home.dns(), home.nameServers(), home.clock()::now, home.clock()::sleep),
+                home.git(),
+                new Safe(home.kits(), home.secrets(), folder, KnownSums.inMemory(), SealingKey.PLAYED_BITS));
     }
 
     private static Releases.Component component(String name, @Nullable String image, String... files) {
-        return new Releases.Component("1", image, Stream.of(files).collect(Collectors.toMap(key -> key,
-                key -> new Download(name + " " + key, "https://github.com/releases/" + name + "/" + key + ".yaml", null, null))));
+        return new Releases.Component(
+                "1",
+                image,
+                Stream.of(files)
+                        .collect(Collectors.toMap(
+                                key -> key,
+                                key -> new Download(
+                                        name + " " + key,
+                                        "https://github.com/releases/" + name + "/" + key + ".yaml",
+                                        null,
+                                        null))));
     }
 }

@@ -47,6 +47,7 @@ class PracticeRepairTest {
     private final List<Event> events = new CopyOnWriteArrayList<>();
     /** How many servers answer at each event, once somebody watches: to ask them takes longer than the event. */
     private final List<Integer> answering = new CopyOnWriteArrayList<>();
+
     private boolean watched;
 
     @BeforeEach
@@ -67,7 +68,9 @@ class PracticeRepairTest {
         assertEquals(Event.Outcome.READY, apply(), this::failures);
         assertFalse(svclb());
         assertEquals(List.of("node2/config", "node2/reload"), acts().subList(0, 2));
-        assertEquals(List.of("/etc/rancher/k3s/config.yaml differs: disable", "runs with another disable"), whys().subList(0, 2));
+        assertEquals(
+                List.of("/etc/rancher/k3s/config.yaml differs: disable", "runs with another disable"),
+                whys().subList(0, 2));
         nothingMore();
     }
 
@@ -96,7 +99,9 @@ class PracticeRepairTest {
         watched = true;
         assertEquals(Event.Outcome.READY, apply(), this::failures);
         assertEquals(3, acts().stream().filter(step -> step.endsWith("/reload")).count(), this::failures);
-        assertTrue(acts().contains("cluster/kube-vip") && answering.stream().allMatch(servers -> servers >= 2), this::failures);
+        assertTrue(
+                acts().contains("cluster/kube-vip") && answering.stream().allMatch(servers -> servers >= 2),
+                this::failures);
         nothingMore();
     }
 
@@ -109,9 +114,15 @@ class PracticeRepairTest {
         home.clock().sleep(Duration.ofDays(30));
         watched = true;
         assertEquals(Event.Outcome.READY, apply(), this::failures);
-        List<Event.StepActing> reloads = acting().stream().filter(act -> act.step().value().endsWith("/reload")).toList();
-        assertEquals(List.of("node1/reload", "node2/reload", "node3/reload"), reloads.stream().map(act -> act.step().value()).sorted().toList());
-        assertTrue(reloads.stream().allMatch(act -> act.why().matches("certificates end 20\\d\\d-\\d\\d-\\d\\d")), reloads::toString);
+        List<Event.StepActing> reloads = acting().stream()
+                .filter(act -> act.step().value().endsWith("/reload"))
+                .toList();
+        assertEquals(
+                List.of("node1/reload", "node2/reload", "node3/reload"),
+                reloads.stream().map(act -> act.step().value()).sorted().toList());
+        assertTrue(
+                reloads.stream().allMatch(act -> act.why().matches("certificates end 20\\d\\d-\\d\\d-\\d\\d")),
+                reloads::toString);
         assertTrue(answering.stream().allMatch(servers -> servers >= 2), answering::toString);
         nothingMore();
 
@@ -136,7 +147,11 @@ class PracticeRepairTest {
         assertEquals(Event.Outcome.READY, apply(), this::failures);
         assertEquals("node1/reload", acts().getFirst());
         assertEquals("runs with another tls-san", whys().getFirst());
-        assertTrue(home.network().api(Ipv4.of("192.168.5.11"), Duration.ofSeconds(1)).orElseThrow().sans().contains("192.168.5.200"));
+        assertTrue(home.network()
+                .api(Ipv4.of("192.168.5.11"), Duration.ofSeconds(1))
+                .orElseThrow()
+                .sans()
+                .contains("192.168.5.200"));
         nothingMore();
     }
 
@@ -151,16 +166,25 @@ class PracticeRepairTest {
         assertEquals(Event.Outcome.READY, apply(), this::failures);
         assertEquals("cluster/standing", acts().getFirst());
         assertEquals("etcd knows other addresses: node1 192.168.5.31", whys().getFirst());
-        assertTrue(acts().containsAll(List.of("node1/config", "node1/replace", "node1/join-server")), () -> acts().toString());
+        assertTrue(
+                acts().containsAll(List.of("node1/config", "node1/replace", "node1/join-server")),
+                () -> acts().toString());
         assertTrue(answering.stream().allMatch(servers -> servers >= 2), answering::toString);
-        assertFalse(run("node1", NodeCommands.readFile(K3sPaths.CONFIG)).contains("cluster-init"), "it would begin another cluster");
+        assertFalse(
+                run("node1", NodeCommands.readFile(K3sPaths.CONFIG)).contains("cluster-init"),
+                "it would begin another cluster");
         nothingMore();
     }
 
     @Test
     void registriesThatK3sHasNotReadAreADrift() throws Exception {
         home.clock().sleep(Duration.ofSeconds(5));
-        run("node3", NodeCommands.writeFile(K3sPaths.REGISTRIES, "0600", Secret.of("# Written by Hearth: mirrors of image registries\nmirrors: {}\n")));
+        run(
+                "node3",
+                NodeCommands.writeFile(
+                        K3sPaths.REGISTRIES,
+                        "0600",
+                        Secret.of("# Written by Hearth: mirrors of image registries\nmirrors: {}\n")));
         assertEquals(Event.Outcome.READY, apply(), this::failures);
         assertEquals("node3/reload", acts().getFirst());
         nothingMore();
@@ -189,7 +213,9 @@ class PracticeRepairTest {
         home.command("node3", "server --disable traefik");
         assertEquals(Event.Outcome.FAILED, apply());
         assertEquals(List.of(ProblemCode.K3S_SETTING_FOREIGN), failed());
-        assertTrue(failures().contains("--disable traefik") && failures().contains("/etc/systemd/system/k3s.service"), this::failures);
+        assertTrue(
+                failures().contains("--disable traefik") && failures().contains("/etc/systemd/system/k3s.service"),
+                this::failures);
         home.command("node3", "server");
         nothingMore();
     }
@@ -215,12 +241,20 @@ class PracticeRepairTest {
     void theTokenOfAgentsSurvivesAFileThatNobodyCanRead() throws Exception {
         String before = run("node1", NodeCommands.readFile(K3sPaths.AGENT_TOKEN));
         for (String node : List.of("node1", "node2")) {
-            run(node, NodeCommands.writeFile(K3sPaths.CONFIG, "0600", Secret.of("# hearth-cluster: practice\nthis is no configuration\n")));
+            run(
+                    node,
+                    NodeCommands.writeFile(
+                            K3sPaths.CONFIG,
+                            "0600",
+                            Secret.of("# hearth-cluster: practice\nthis is no configuration\n")));
         }
         assertEquals(Event.Outcome.READY, apply(), this::failures);
-        assertEquals(List.of("node1/config", "node2/config"), acts().stream().sorted().toList());
+        assertEquals(
+                List.of("node1/config", "node2/config"),
+                acts().stream().sorted().toList());
         for (String node : List.of("node1", "node2", "node3")) {
-            assertTrue(run(node, NodeCommands.readFile(K3sPaths.CONFIG)).contains("agent-token: \"" + before.strip().replaceAll(".*:", "") + "\""));
+            assertTrue(run(node, NodeCommands.readFile(K3sPaths.CONFIG))
+                    .contains("agent-token: \"" + before.strip().replaceAll(".*:", "") + "\""));
         }
     }
 
@@ -239,17 +273,25 @@ class PracticeRepairTest {
     }
 
     private String run(String node, RemoteCommand command) throws Exception {
-        NodeSpec found = spec().nodes().stream().filter(each -> each.name().equals(node)).findFirst().orElseThrow();
+        NodeSpec found = spec().nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .findFirst()
+                .orElseThrow();
         return home.hosts().connect(found.access()).run(command).stdout();
     }
 
     private boolean answers(String node) throws Exception {
-        return home.network().api(Ipv4.of("192.168.5.1" + node.substring(4)), Duration.ofSeconds(1)).isPresent();
+        return home.network()
+                .api(Ipv4.of("192.168.5.1" + node.substring(4)), Duration.ofSeconds(1))
+                .isPresent();
     }
 
     private boolean svclb() throws Exception {
-        try (ClusterApi api = home.apis().open("192.168.5.11", Secret.of(run("node1", NodeCommands.readFile(K3sPaths.KUBECONFIG))))) {
-            return !api.objects().list("apps/v1", "DaemonSet", "kube-system", "svccontroller.k3s.cattle.io/svcname").isEmpty();
+        try (ClusterApi api =
+                home.apis().open("192.168.5.11", Secret.of(run("node1", NodeCommands.readFile(K3sPaths.KUBECONFIG))))) {
+            return !api.objects()
+                    .list("apps/v1", "DaemonSet", "kube-system", "svccontroller.k3s.cattle.io/svcname")
+                    .isEmpty();
         }
     }
 
@@ -270,14 +312,27 @@ class PracticeRepairTest {
 
     private Event.Outcome apply() throws Exception {
         events.clear();
-        Ports ports = new Ports(home.hosts(), home.apis(), home.artifacts(), home.network(), home.kubeconfigs(), folder.resolve("kubeconfig"));
+        Ports ports = new Ports(
+                home.hosts(),
+                home.apis(),
+                home.artifacts(),
+                home.network(),
+                home.kubeconfigs(),
+                folder.resolve("kubeconfig"));
         var plan = BootstrapRecipe.plan(spec(), PracticeReleases.ANY, ports, PracticeReleases.outside(home, folder));
-        return new Engine(home.clock(), Limits.usual()).start(plan, Event.Mode.APPLY, new MemoryJournal(), entry -> {
-            events.add(entry.event());
-            if (watched) {
-                answering.add(up());
-            }
-        }, line -> {}).await();
+        return new Engine(home.clock(), Limits.usual())
+                .start(
+                        plan,
+                        Event.Mode.APPLY,
+                        new MemoryJournal(),
+                        entry -> {
+                            events.add(entry.event());
+                            if (watched) {
+                                answering.add(up());
+                            }
+                        },
+                        line -> {})
+                .await();
     }
 
     private int up() {
@@ -302,12 +357,17 @@ class PracticeRepairTest {
 
     private List<Event.StepActing> acting() {
         List<Event.StepActing> acting = new ArrayList<>();
-        events.stream().filter(Event.StepActing.class::isInstance).forEach(event -> acting.add((Event.StepActing) event));
+        events.stream()
+                .filter(Event.StepActing.class::isInstance)
+                .forEach(event -> acting.add((Event.StepActing) event));
         return acting;
     }
 
     private List<ProblemCode> failed() {
-        return events.stream().filter(Event.StepFailed.class::isInstance).map(event -> ((Event.StepFailed) event).problem().code()).toList();
+        return events.stream()
+                .filter(Event.StepFailed.class::isInstance)
+                .map(event -> ((Event.StepFailed) event).problem().code())
+                .toList();
     }
 
     private String failures() {

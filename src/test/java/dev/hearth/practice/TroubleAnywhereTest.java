@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A whole bootstrap that is ended, or loses machines, at moments that nobody chose: run again, it makes the same cluster.
- * {@code -Dhearth.troubles=30} for more of them, {@code -Dhearth.seed=N} for the same ones again.
+ * A whole bootstrap that is ended, or loses machines, at moments that nobody chose: run again, it makes the same
+ * cluster. {@code -Dhearth.troubles=30} for more of them, {@code -Dhearth.seed=N} for the same ones again.
  */
 @Timeout(300)
 class TroubleAnywhereTest {
@@ -68,7 +68,8 @@ class TroubleAnywhereTest {
         int events = unhurt.run(event -> {});
         for (int round = 0; round < TROUBLES; round++) {
             Bench bench = new Bench("cut" + round);
-            List<String> machines = round % 4 == 3 ? List.of("node1", "node2", "node3") : List.of("node" + (1 + round % 4));
+            List<String> machines =
+                    round % 4 == 3 ? List.of("node1", "node2", "node3") : List.of("node" + (1 + round % 4));
             int at = 1 + random.nextInt(events);
             bench.run(number -> {
                 if (number == at) {
@@ -110,9 +111,10 @@ class TroubleAnywhereTest {
         private int run(At at) throws Exception {
             AtomicInteger events = new AtomicInteger();
             begin(number -> {
-                events.incrementAndGet();
-                at.event(number);
-            }).await();
+                        events.incrementAndGet();
+                        at.event(number);
+                    })
+                    .await();
             return events.get();
         }
 
@@ -132,14 +134,26 @@ class TroubleAnywhereTest {
 
         private RunHandle begin(At at) throws Exception {
             AtomicInteger number = new AtomicInteger();
-            Ports ports = new Ports(home.hosts(), home.apis(), home.artifacts(), home.network(), home.kubeconfigs(), own.resolve("kubeconfig"));
+            Ports ports = new Ports(
+                    home.hosts(),
+                    home.apis(),
+                    home.artifacts(),
+                    home.network(),
+                    home.kubeconfigs(),
+                    own.resolve("kubeconfig"));
             Plan plan = BootstrapRecipe.plan(spec(), PracticeReleases.ANY, ports, PracticeReleases.outside(home, own));
-            return new Engine(home.clock(), Limits.usual()).start(plan, Event.Mode.APPLY, new MemoryJournal(), entry -> {
-                if (entry.event() instanceof Event.StepFailed failed) {
-                    failures.add(failed.problem());
-                }
-                at.event(number.incrementAndGet());
-            }, line -> {});
+            return new Engine(home.clock(), Limits.usual())
+                    .start(
+                            plan,
+                            Event.Mode.APPLY,
+                            new MemoryJournal(),
+                            entry -> {
+                                if (entry.event() instanceof Event.StepFailed failed) {
+                                    failures.add(failed.problem());
+                                }
+                                at.event(number.incrementAndGet());
+                            },
+                            line -> {});
         }
 
         private ClusterSpec spec() {
@@ -158,8 +172,11 @@ class TroubleAnywhereTest {
 
         private Set<String> specs() {
             Set<String> specs = new TreeSet<>();
-            home.objects().forEach((ref, manifest) -> specs.add(DRAWN.contains(ref.kind())
-                    ? ref.toString().replaceAll("(sealed-secrets-key)-.*", "$1") : ref + ":\n" + manifest.yaml()));
+            home.objects()
+                    .forEach((ref, manifest) -> specs.add(
+                            DRAWN.contains(ref.kind())
+                                    ? ref.toString().replaceAll("(sealed-secrets-key)-.*", "$1")
+                                    : ref + ":\n" + manifest.yaml()));
             return specs;
         }
     }

@@ -40,12 +40,22 @@ class SealingTest {
         Properties vectors = new Properties();
         vectors.load(new StringReader(TestKeys.resource("vectors.properties").revealText()));
         SealingKey key = TestKeys.upstream();
-        assertEquals(Optional.of(Secret.of("wJalrXUtnFEMI/K7MDENG")), key.unseal(vectors.getProperty("strict"), Scope.STRICT, "cert-manager", "dns-credential"));
-        assertEquals(Optional.of(Secret.of("zwölf Boxkämpfer")), key.unseal(vectors.getProperty("namespace-wide"), Scope.NAMESPACE_WIDE, "argocd", "any"));
-        assertEquals(Optional.of(Secret.of("")), key.unseal(vectors.getProperty("cluster-wide"), Scope.CLUSTER_WIDE, "any", "any"));
-        assertEquals(Optional.empty(), key.unseal(vectors.getProperty("strict"), Scope.STRICT, "cert-manager", "renamed"));
-        assertEquals(Optional.empty(), key.unseal(vectors.getProperty("strict"), Scope.STRICT, "moved", "dns-credential"));
-        assertEquals(Optional.empty(), key.unseal(vectors.getProperty("namespace-wide"), Scope.NAMESPACE_WIDE, "moved", "any"));
+        assertEquals(
+                Optional.of(Secret.of("wJalrXUtnFEMI/K7MDENG")),
+                key.unseal(vectors.getProperty("strict"), Scope.STRICT, "cert-manager", "dns-credential"));
+        assertEquals(
+                Optional.of(Secret.of("zwölf Boxkämpfer")),
+                key.unseal(vectors.getProperty("namespace-wide"), Scope.NAMESPACE_WIDE, "argocd", "any"));
+        assertEquals(
+                Optional.of(Secret.of("")),
+                key.unseal(vectors.getProperty("cluster-wide"), Scope.CLUSTER_WIDE, "any", "any"));
+        assertEquals(
+                Optional.empty(), key.unseal(vectors.getProperty("strict"), Scope.STRICT, "cert-manager", "renamed"));
+        assertEquals(
+                Optional.empty(), key.unseal(vectors.getProperty("strict"), Scope.STRICT, "moved", "dns-credential"));
+        assertEquals(
+                Optional.empty(),
+                key.unseal(vectors.getProperty("namespace-wide"), Scope.NAMESPACE_WIDE, "moved", "any"));
     }
 
     @ParameterizedTest
@@ -53,7 +63,8 @@ class SealingTest {
     void whatIsSealedHereASecondImplementationOpens(Scope scope) throws Exception {
         SealingKey key = TestKeys.upstream();
         String sealed = key.certificate().seal(VALUE, scope, "ns", "name");
-        String label = Map.of(Scope.STRICT, "ns/name", Scope.NAMESPACE_WIDE, "ns", Scope.CLUSTER_WIDE, "").get(scope);
+        String label = Map.of(Scope.STRICT, "ns/name", Scope.NAMESPACE_WIDE, "ns", Scope.CLUSTER_WIDE, "")
+                .get(scope);
         assertArrayEquals(VALUE.reveal(), SecondOpener.open(privateKey(key), sealed, label));
         assertTrue(sealed.startsWith("Ag"), "512 bytes of RSA come first");
         assertNotEquals(sealed, key.certificate().seal(VALUE, scope, "ns", "name"));
@@ -64,7 +75,9 @@ class SealingTest {
         SealingKey key = TestKeys.upstream();
         String sealed = key.certificate().seal(VALUE, Scope.STRICT, "ns", "name");
         char last = sealed.charAt(sealed.length() - 5);
-        String damaged = sealed.substring(0, sealed.length() - 5) + (last == 'A' ? 'B' : 'A') + sealed.substring(sealed.length() - 4);
+        String damaged = sealed.substring(0, sealed.length() - 5)
+                + (last == 'A' ? 'B' : 'A')
+                + sealed.substring(sealed.length() - 4);
         for (String text : List.of(damaged, "", "Ag", "AgAA", "no base64!", sealed.substring(0, 300))) {
             assertEquals(Optional.empty(), key.unseal(text, Scope.STRICT, "ns", "name"), text);
         }
@@ -86,10 +99,17 @@ class SealingTest {
     void aNewKeyHasTenYearsAndReadsBack() throws Exception {
         SealingKey key = SealingKey.generate(Instant.parse("2027-03-01T00:00:00Z"), 2048);
         X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
-                .generateCertificate(new ByteArrayInputStream(key.certificate().pem().getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
+                .generateCertificate(new ByteArrayInputStream(
+                        key.certificate().pem().getBytes(java.nio.charset.StandardCharsets.US_ASCII)));
         certificate.verify(certificate.getPublicKey());
-        assertEquals(2048, ((RSAPublicKey) certificate.getPublicKey()).getModulus().bitLength());
-        assertEquals(3650, Duration.between(Instant.parse("2027-03-01T00:00:00Z"), key.certificate().until()).toDays());
+        assertEquals(
+                2048, ((RSAPublicKey) certificate.getPublicKey()).getModulus().bitLength());
+        assertEquals(
+                3650,
+                Duration.between(
+                                Instant.parse("2027-03-01T00:00:00Z"),
+                                key.certificate().until())
+                        .toDays());
         assertTrue(key.certificate().from().isBefore(Instant.parse("2027-03-01T00:00:00Z")));
         assertEquals(3, certificate.getVersion());
         assertTrue(certificate.getKeyUsage()[7], "encipherOnly");
@@ -106,16 +126,20 @@ class SealingTest {
         KeyPair keys = generator.generateKeyPair();
         Instant until = Instant.parse("2051-06-07T08:09:10Z");
         byte[] der = SelfSigned.certificate(keys, "hearth", Instant.parse("2049-12-31T23:59:59Z"), until);
-        X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+        X509Certificate certificate = (X509Certificate)
+                CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
         assertEquals(until, certificate.getNotAfter().toInstant());
-        assertEquals(Instant.parse("2049-12-31T23:59:59Z"), certificate.getNotBefore().toInstant());
+        assertEquals(
+                Instant.parse("2049-12-31T23:59:59Z"),
+                certificate.getNotBefore().toInstant());
         assertDoesNotThrow(() -> certificate.verify(keys.getPublic()));
     }
 
     /** The controller's own, as it stood in a cluster: it names nobody, which Java's own reader refuses. */
     @Test
     void aCertificateOfTheControllerIsRead() throws Exception {
-        SealingCertificate certificate = SealingCertificate.parse(TestKeys.resource("controller.crt").revealText());
+        SealingCertificate certificate =
+                SealingCertificate.parse(TestKeys.resource("controller.crt").revealText());
         assertEquals("4ab67f551241ec8ab2dc58228404bb974f2c162661dd226af76d704121b369a2", certificate.fingerprint());
         assertEquals(Instant.parse("2026-11-23T12:06:32Z"), certificate.from());
         assertEquals(Instant.parse("2036-11-20T12:06:32Z"), certificate.until());
@@ -125,7 +149,8 @@ class SealingTest {
 
     @Test
     void aCertificateThatIsCutOffOrDamagedIsRefused() {
-        byte[] whole = Pem.first(TestKeys.resource("controller.crt").revealText()).content();
+        byte[] whole =
+                Pem.first(TestKeys.resource("controller.crt").revealText()).content();
         for (int length = 0; length < whole.length; length++) {
             String cut = new Pem("CERTIFICATE", Arrays.copyOf(whole, length)).text();
             assertThrows(IllegalArgumentException.class, () -> SealingCertificate.parse(cut));
@@ -144,8 +169,10 @@ class SealingTest {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         for (String end : List.of("2027-03-01T00:00:00Z", "2049-12-31T23:59:59Z", "2051-06-07T08:09:10Z")) {
-            byte[] der = SelfSigned.certificate(generator.generateKeyPair(), "hearth", Instant.parse("1999-12-31T23:59:59Z"), Instant.parse(end));
-            X509Certificate java = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
+            byte[] der = SelfSigned.certificate(
+                    generator.generateKeyPair(), "hearth", Instant.parse("1999-12-31T23:59:59Z"), Instant.parse(end));
+            X509Certificate java = (X509Certificate)
+                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
             SealingCertificate ours = SealingCertificate.parse(new Pem("CERTIFICATE", der).text());
             assertEquals(java.getNotBefore().toInstant(), ours.from());
             assertEquals(java.getNotAfter().toInstant(), ours.until());
@@ -156,21 +183,27 @@ class SealingTest {
     @Test
     void keysThatDoNotBelongTogetherAreRefusedWithoutAWordOfThem() {
         Secret certificate = Secret.of(TestKeys.newer().certificate().pem());
-        IllegalArgumentException thrown = assertThrows(IllegalArgumentException.class, () -> SealingKey.parse(certificate, TestKeys.resource("tls.key")));
+        IllegalArgumentException thrown = assertThrows(
+                IllegalArgumentException.class, () -> SealingKey.parse(certificate, TestKeys.resource("tls.key")));
         assertFalse(thrown.toString().contains("MII"));
-        for (String text : List.of("", "-----BEGIN PRIVATE KEY-----\nY2FuYXJ5\n-----END PRIVATE KEY-----\n", "canary")) {
-            IllegalArgumentException refused = assertThrows(IllegalArgumentException.class, () -> SealingKey.parse(certificate, Secret.of(text)));
+        for (String text :
+                List.of("", "-----BEGIN PRIVATE KEY-----\nY2FuYXJ5\n-----END PRIVATE KEY-----\n", "canary")) {
+            IllegalArgumentException refused =
+                    assertThrows(IllegalArgumentException.class, () -> SealingKey.parse(certificate, Secret.of(text)));
             assertFalse((refused + "" + refused.getCause()).contains("anary"), refused.toString());
         }
     }
 
     @Test
     void noPrinterTellsAKey() {
-        String text = TestKeys.upstream() + " " + new SealingKeys(List.of(TestKeys.upstream())) + " " + TestKeys.upstream().privateKey();
+        String text = TestKeys.upstream() + " " + new SealingKeys(List.of(TestKeys.upstream())) + " "
+                + TestKeys.upstream().privateKey();
         assertFalse(text.contains("PRIVATE") || text.contains("MII"), text);
     }
 
     private static RSAPrivateKey privateKey(SealingKey key) throws GeneralSecurityException {
-        return (RSAPrivateKey) KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(Pem.first(key.privateKey().revealText()).content()));
+        return (RSAPrivateKey) KeyFactory.getInstance("RSA")
+                .generatePrivate(new PKCS8EncodedKeySpec(
+                        Pem.first(key.privateKey().revealText()).content()));
     }
 }

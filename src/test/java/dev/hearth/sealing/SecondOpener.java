@@ -12,7 +12,10 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Opens sealed values by RFC 8017 and SP 800-38D on foot, without the classes that seal: it cannot share their mistakes. */
+/**
+ * Opens sealed values by RFC 8017 and SP 800-38D on foot, without the classes that seal: it cannot share their
+ * mistakes.
+ */
 final class SecondOpener {
     private static final int HASH = 32;
     private static final int TAG = 16;
@@ -32,12 +35,17 @@ final class SecondOpener {
 
     private static byte[] oaep(RSAPrivateKey key, byte[] sealed, String label) throws GeneralSecurityException {
         int size = (key.getModulus().bitLength() + 7) / 8;
-        byte[] raw = new BigInteger(1, sealed).modPow(key.getPrivateExponent(), key.getModulus()).toByteArray();
+        byte[] raw = new BigInteger(1, sealed)
+                .modPow(key.getPrivateExponent(), key.getModulus())
+                .toByteArray();
         byte[] block = new byte[size];
-        System.arraycopy(raw, Math.max(0, raw.length - size), block, Math.max(0, size - raw.length), Math.min(size, raw.length));
-        byte[] seed = xor(Arrays.copyOfRange(block, 1, 1 + HASH), mask(Arrays.copyOfRange(block, 1 + HASH, size), HASH));
+        System.arraycopy(
+                raw, Math.max(0, raw.length - size), block, Math.max(0, size - raw.length), Math.min(size, raw.length));
+        byte[] seed =
+                xor(Arrays.copyOfRange(block, 1, 1 + HASH), mask(Arrays.copyOfRange(block, 1 + HASH, size), HASH));
         byte[] data = xor(Arrays.copyOfRange(block, 1 + HASH, size), mask(seed, size - 1 - HASH));
-        byte[] hash = MessageDigest.getInstance("SHA-256").digest(label.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+        byte[] hash =
+                MessageDigest.getInstance("SHA-256").digest(label.getBytes(java.nio.charset.StandardCharsets.UTF_8));
         if (block[0] != 0 || !Arrays.equals(hash, Arrays.copyOf(data, HASH))) {
             throw new GeneralSecurityException("another key or label");
         }

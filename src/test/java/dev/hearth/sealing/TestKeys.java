@@ -31,6 +31,7 @@ public final class TestKeys {
     }
 
     private static final class Newer {
-        static final SealingKey KEY = SealingKey.generate(Instant.parse("2027-03-01T00:00:00Z"), SealingKey.PLAYED_BITS);
+        static final SealingKey KEY =
+                SealingKey.generate(Instant.parse("2027-03-01T00:00:00Z"), SealingKey.PLAYED_BITS);
     }
 }

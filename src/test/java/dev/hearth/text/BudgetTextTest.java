@@ -18,10 +18,17 @@ import org.junit.jupiter.api.Test;
 
 class BudgetTextTest {
     private static final Texts TEXTS = Texts.in(Locale.ENGLISH);
-    private static final AcmeServers AT_HOME = new AcmeServers("https://ca.home.example.com/staging/directory", "https://ca.home.example.com:9000/acme/directory", "PEM");
+    private static final AcmeServers AT_HOME = new AcmeServers(
+            "https://ca.home.example.com/staging/directory", "https://ca.home.example.com:9000/acme/directory", "PEM");
 
     private static PlatformSpec by(CertificateSource source) {
-        return new PlatformSpec("home.example.com", source, new GitTarget.None(), new RecoverySpec("kit", null, null), List.of(), false);
+        return new PlatformSpec(
+                "home.example.com",
+                source,
+                new GitTarget.None(),
+                new RecoverySpec("kit", null, null),
+                List.of(),
+                false);
     }
 
     private static PlatformSpec of(AcmeServers servers) {
@@ -31,26 +38,52 @@ class BudgetTextTest {
     @Test
     void letsEncryptsOwnLimitsAreSaidForTheExactSet() {
         String said = BudgetText.of(of(AcmeServers.LETS_ENCRYPT), Optional.empty(), TEXTS);
-        assertEquals(TEXTS.get("budget.lets-encrypt", Map.of("names", "home.example.com, *.home.example.com", "same", "5", "registered", "50", "failures", "5")), said);
+        assertEquals(
+                TEXTS.get(
+                        "budget.lets-encrypt",
+                        Map.of(
+                                "names",
+                                "home.example.com, *.home.example.com",
+                                "same",
+                                "5",
+                                "registered",
+                                "50",
+                                "failures",
+                                "5")),
+                said);
         assertFalse(said.contains("{"), said);
     }
 
     @Test
     void ofAServerOfSomebodyElseNoLimitIsClaimed() {
-        assertEquals(TEXTS.get("budget.other", Map.of("names", "home.example.com, *.home.example.com", "server", "ca.home.example.com", "staging", "ca.home.example.com")),
+        assertEquals(
+                TEXTS.get(
+                        "budget.other",
+                        Map.of(
+                                "names",
+                                "home.example.com, *.home.example.com",
+                                "server",
+                                "ca.home.example.com",
+                                "staging",
+                                "ca.home.example.com")),
                 BudgetText.of(of(AT_HOME), Optional.empty(), TEXTS));
-        AcmeServers onlyTrial = new AcmeServers(AcmeServers.LETS_ENCRYPT.staging(), AcmeServers.LETS_ENCRYPT.staging(), null);
-        assertFalse(BudgetText.of(of(onlyTrial), Optional.empty(), TEXTS).contains("7 days"), "the trial server counts otherwise");
+        AcmeServers onlyTrial =
+                new AcmeServers(AcmeServers.LETS_ENCRYPT.staging(), AcmeServers.LETS_ENCRYPT.staging(), null);
+        assertFalse(
+                BudgetText.of(of(onlyTrial), Optional.empty(), TEXTS).contains("7 days"),
+                "the trial server counts otherwise");
     }
 
     @Test
     void whatStandsIsNamedAndNothingIsAsked() {
-        assertEquals(TEXTS.get("budget.kept", Map.of("server", "ca.home.example.com", "evidence", "until 2027-01-01")),
+        assertEquals(
+                TEXTS.get("budget.kept", Map.of("server", "ca.home.example.com", "evidence", "until 2027-01-01")),
                 BudgetText.of(of(AT_HOME), Optional.of("until 2027-01-01"), TEXTS));
     }
 
     @Test
     void aCaOfTheClustersOwnAsksNobody() {
-        assertEquals(TEXTS.get("budget.own"), BudgetText.of(by(new CertificateSource.PrivateCa()), Optional.of("x"), TEXTS));
+        assertEquals(
+                TEXTS.get("budget.own"), BudgetText.of(by(new CertificateSource.PrivateCa()), Optional.of("x"), TEXTS));
     }
 }

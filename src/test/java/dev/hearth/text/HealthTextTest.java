@@ -22,7 +22,8 @@ class HealthTextTest {
 
     private static ClusterSpec alone() {
         ClusterDraft draft = Drafts.with(Drafts.good(), "network.vip", "192.168.5.11")
-                .withNodes(List.of(new ClusterDraft.Node("pi", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty(), "yes")));
+                .withNodes(List.of(
+                        new ClusterDraft.Node("pi", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty(), "yes")));
         return Objects.requireNonNull(ClusterDrafts.check(draft).spec());
     }
 
@@ -30,14 +31,18 @@ class HealthTextTest {
     void anApiAtAServersOwnAddressSaysWhatThatMeans() {
         Health health = new Health(true, new Quorum(0), 0, Set.of(), true, Map.of());
         assertEquals(Health.Level.HEALTHY, health.level(true));
-        assertEquals(List.of("The API answers at pi's own address, 192.168.5.11: while pi is off, kubectl reaches nothing, and no node can join.",
-                "The data is not in etcd, but in SQLite or in a database outside."), HealthText.of(health, alone(), texts));
+        assertEquals(
+                List.of(
+                        "The API answers at pi's own address, 192.168.5.11: while pi is off, kubectl reaches nothing, and no node can join.",
+                        "The data is not in etcd, but in SQLite or in a database outside."),
+                HealthText.of(health, alone(), texts));
     }
 
     @Test
     void aSilentOneSaysForHowLong() {
         Health health = new Health(false, new Quorum(1), 0, Set.of(), true, Map.of());
-        assertEquals("The API does not answer at pi's own address, 192.168.5.11: until it does, kubectl reaches nothing, and no node can join.",
+        assertEquals(
+                "The API does not answer at pi's own address, 192.168.5.11: until it does, kubectl reaches nothing, and no node can join.",
                 HealthText.of(health, alone(), texts).getFirst());
     }
 }

@@ -26,7 +26,19 @@ class MomentsTest {
 
     @Test
     void aSilentHearthIsToldOfWithoutFigures() {
-        Problem stale = Problem.blocking(ProblemCode.CLUSTER_LOCK_STALE, Map.of("host", "node1", "owner", "ann@laptop", "since", "2026-11-22T11:20:00Z", "seconds", "1835", "path", "/run/hearth"));
+        Problem stale = Problem.blocking(
+                ProblemCode.CLUSTER_LOCK_STALE,
+                Map.of(
+                        "host",
+                        "node1",
+                        "owner",
+                        "ann@laptop",
+                        "since",
+                        "2026-11-22T11:20:00Z",
+                        "seconds",
+                        "1835",
+                        "path",
+                        "/run/hearth"));
         for (Locale locale : new Locale[] {Locale.ENGLISH, Locale.GERMAN}) {
             String found = ProblemText.of(stale, Texts.in(locale)).found();
             assertTrue(found.contains("30 min"), found);

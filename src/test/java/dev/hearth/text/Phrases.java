@@ -54,8 +54,9 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * What the sources can hand to a parameter: its constant words, with {@link #VALUE} wherever something comes that only a run knows. Follows
- * variables, methods and their parameters through the sources that it is given; a library's method gives whatever it is given.
+ * What the sources can hand to a parameter: its constant words, with {@link #VALUE} wherever something comes that only
+ * a run knows. Follows variables, methods and their parameters through the sources that it is given; a library's method
+ * gives whatever it is given.
  */
 final class Phrases {
     static final String VALUE = "\u00a4";
@@ -63,14 +64,20 @@ final class Phrases {
     private static final int MOST = 400;
     /** An enum of more constants than that is of codes, not of words. */
     private static final int FEW = 10;
-    /** Methods of the library that give what their arguments are or make, and those that may; all others give what they are called on. */
-    private static final Set<String> MAKING = Set.of("map", "flatMap", "mapToObj", "join", "of", "ofNullable", "concat", "format");
+    /**
+     * Methods of the library that give what their arguments are or make, and those that may; all others give what they
+     * are called on.
+     */
+    private static final Set<String> MAKING =
+            Set.of("map", "flatMap", "mapToObj", "join", "of", "ofNullable", "concat", "format");
+
     private static final Set<String> ADDING = Set.of("or", "orElse", "orElseGet");
 
     private final Trees trees;
     private final CompilationUnitTree unit;
     /** What methods return, variables are set to, lists are filled with, and parameters are given. */
     private final Map<Element, Set<Tree>> sources = new LinkedHashMap<>();
+
     private final Map<Element, Set<String>> known = new HashMap<>();
     private final Set<Element> asked = new HashSet<>();
 
@@ -82,7 +89,13 @@ final class Phrases {
     static Phrases in(List<Path> files) throws IOException {
         var compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, Locale.ROOT, null)) {
-            JavacTask task = (JavacTask) compiler.getTask(null, manager, problem -> {}, List.of("-proc:none", "-implicit:none"), null, manager.getJavaFileObjectsFromPaths(files));
+            JavacTask task = (JavacTask) compiler.getTask(
+                    null,
+                    manager,
+                    problem -> {},
+                    List.of("-proc:none", "-implicit:none"),
+                    null,
+                    manager.getJavaFileObjectsFromPaths(files));
             List<CompilationUnitTree> units = new ArrayList<>();
             task.parse().forEach(units::add);
             task.analyze();
@@ -92,11 +105,21 @@ final class Phrases {
         }
     }
 
-    /** @param parameter as in {@code Probe.needed(why)}: the type's simple name, the method's or the record's own, and the parameter's name */
+    /**
+     * @param parameter as in {@code Probe.needed(why)}: the type's simple name, the method's or the record's own, and
+     *     the parameter's name
+     */
     Set<String> givenTo(String type, String method, String parameter) {
         Set<String> all = new TreeSet<>();
-        sources.keySet().stream().filter(each -> each.getSimpleName().contentEquals(parameter) && each.getEnclosingElement().getSimpleName().contentEquals(method)
-                && each.getEnclosingElement().getEnclosingElement().getSimpleName().contentEquals(type)).toList().forEach(each -> all.addAll(of(each)));
+        sources.keySet().stream()
+                .filter(each -> each.getSimpleName().contentEquals(parameter)
+                        && each.getEnclosingElement().getSimpleName().contentEquals(method)
+                        && each.getEnclosingElement()
+                                .getEnclosingElement()
+                                .getSimpleName()
+                                .contentEquals(type))
+                .toList()
+                .forEach(each -> all.addAll(of(each)));
         return all;
     }
 
@@ -120,11 +143,15 @@ final class Phrases {
 
     private Set<String> of(Tree tree) {
         return switch (tree) {
-            case LiteralTree literal -> Set.of(literal.getValue() instanceof String text ? text.replaceAll("%[+.0-9]*[dfs]", VALUE) : VALUE);
+            case LiteralTree literal ->
+                Set.of(literal.getValue() instanceof String text ? text.replaceAll("%[+.0-9]*[dfs]", VALUE) : VALUE);
             case ParenthesizedTree inner -> of(inner.getExpression());
             case TypeCastTree cast -> of(cast.getExpression());
-            case ConditionalExpressionTree either -> all(Stream.of(either.getTrueExpression(), either.getFalseExpression()));
-            case BinaryTree sum when sum.getKind() == Tree.Kind.PLUS && worded(type(sum)) -> joined(of(sum.getLeftOperand()), of(sum.getRightOperand()));
+            case ConditionalExpressionTree either ->
+                all(Stream.of(either.getTrueExpression(), either.getFalseExpression()));
+            case BinaryTree sum
+            when sum.getKind() == Tree.Kind.PLUS && worded(type(sum)) ->
+                joined(of(sum.getLeftOperand()), of(sum.getRightOperand()));
             case LambdaExpressionTree lambda when lambda.getBody() instanceof ExpressionTree body -> of(body);
             case LambdaExpressionTree lambda -> all(results(lambda.getBody()).stream());
             case SwitchExpressionTree choice -> all(results(choice).stream());
@@ -132,47 +159,78 @@ final class Phrases {
             case MethodInvocationTree call when !worded(type(call)) -> shown(type(call));
             case MethodInvocationTree call when sources.containsKey(element(call)) -> of(element(call));
             case MethodInvocationTree call -> library(call);
-            case ExpressionTree name when element(name) instanceof VariableElement variable -> worded(variable.asType()) ? of(variable) : shown(variable.asType());
+            case ExpressionTree name
+            when element(name) instanceof VariableElement variable ->
+                worded(variable.asType()) ? of(variable) : shown(variable.asType());
             default -> Set.of(VALUE);
         };
     }
 
     private Set<String> library(MethodInvocationTree call) {
         String name = element(call).getSimpleName().toString();
-        if (name.equals("collect") && call.getArguments().getFirst() instanceof MethodInvocationTree joining && joining.getArguments().size() == 3) {
-            return joined(of(joining.getArguments().get(1)), joined(of(((MemberSelectTree) call.getMethodSelect()).getExpression()), of(joining.getArguments().get(2))));
+        if (name.equals("collect")
+                && call.getArguments().getFirst() instanceof MethodInvocationTree joining
+                && joining.getArguments().size() == 3) {
+            return joined(
+                    of(joining.getArguments().get(1)),
+                    joined(
+                            of(((MemberSelectTree) call.getMethodSelect()).getExpression()),
+                            of(joining.getArguments().get(2))));
         }
         boolean keeps = !MAKING.contains(name) && call.getMethodSelect() instanceof MemberSelectTree;
-        Stream<? extends Tree> receiver = keeps ? Stream.of(((MemberSelectTree) call.getMethodSelect()).getExpression()) : Stream.empty();
-        Stream<? extends Tree> arguments = MAKING.contains(name) || ADDING.contains(name) ? call.getArguments().stream().skip(name.equals("join") ? 1 : 0)
-                .filter(argument -> !name.equals("format") || worded(type(argument))) : Stream.empty();
-        Set<String> all = name.equals("name") ? shown(type(((MemberSelectTree) call.getMethodSelect()).getExpression())) : all(Stream.concat(receiver, arguments));
+        Stream<? extends Tree> receiver =
+                keeps ? Stream.of(((MemberSelectTree) call.getMethodSelect()).getExpression()) : Stream.empty();
+        Stream<? extends Tree> arguments = MAKING.contains(name) || ADDING.contains(name)
+                ? call.getArguments().stream()
+                        .skip(name.equals("join") ? 1 : 0)
+                        .filter(argument -> !name.equals("format") || worded(type(argument)))
+                : Stream.empty();
+        Set<String> all = name.equals("name")
+                ? shown(type(((MemberSelectTree) call.getMethodSelect()).getExpression()))
+                : all(Stream.concat(receiver, arguments));
         return all.isEmpty() ? Set.of(VALUE) : all;
     }
 
     /** What {@code toString} makes of it. */
     private Set<String> shown(TypeMirror type) {
         if (type instanceof DeclaredType declared && declared.asElement().getKind() == ElementKind.ENUM) {
-            Set<String> constants = declared.asElement().getEnclosedElements().stream().filter(each -> each.getKind() == ElementKind.ENUM_CONSTANT)
-                    .map(each -> each.getSimpleName().toString().toLowerCase(Locale.ROOT).replace('_', ' ')).collect(Collectors.toSet());
+            Set<String> constants = declared.asElement().getEnclosedElements().stream()
+                    .filter(each -> each.getKind() == ElementKind.ENUM_CONSTANT)
+                    .map(each -> each.getSimpleName()
+                            .toString()
+                            .toLowerCase(Locale.ROOT)
+                            .replace('_', ' '))
+                    .collect(Collectors.toSet());
             return constants.size() > FEW ? Set.of(VALUE) : constants;
         }
-        return type instanceof DeclaredType declared ? declared.asElement().getEnclosedElements().stream()
-                .filter(each -> each.getKind() == ElementKind.METHOD && each.getSimpleName().contentEquals("toString")).findFirst().map(this::of).orElse(Set.of(VALUE)) : Set.of(VALUE);
+        return type instanceof DeclaredType declared
+                ? declared.asElement().getEnclosedElements().stream()
+                        .filter(each -> each.getKind() == ElementKind.METHOD
+                                && each.getSimpleName().contentEquals("toString"))
+                        .findFirst()
+                        .map(this::of)
+                        .orElse(Set.of(VALUE))
+                : Set.of(VALUE);
     }
 
     private static Set<String> joined(Set<String> left, Set<String> right) {
         if (left.size() * right.size() > MOST) {
             String one = left.iterator().next();
             String other = right.iterator().next();
-            return Stream.concat(left.stream().map(first -> first + other), right.stream().map(second -> one + second)).collect(Collectors.toCollection(TreeSet::new));
+            return Stream.concat(
+                            left.stream().map(first -> first + other),
+                            right.stream().map(second -> one + second))
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
-        return left.stream().flatMap(first -> right.stream().map(second -> first + second)).collect(Collectors.toCollection(TreeSet::new));
+        return left.stream()
+                .flatMap(first -> right.stream().map(second -> first + second))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether words can come of it: a text, or something that holds texts. */
     private static boolean worded(TypeMirror type) {
-        return type.toString().contains("java.lang.String") && !type.toString().startsWith("java.util.Map") || type.toString().startsWith("java.util.stream.Collector");
+        return type.toString().contains("java.lang.String") && !type.toString().startsWith("java.util.Map")
+                || type.toString().startsWith("java.util.stream.Collector");
     }
 
     private TypeMirror type(Tree tree) {
@@ -243,7 +301,9 @@ final class Phrases {
         /** What the one method of its interface returns. */
         private void implemented(Tree function) {
             if (type(function) instanceof DeclaredType type) {
-                type.asElement().getEnclosedElements().stream().filter(each -> each.getModifiers().contains(Modifier.ABSTRACT)).forEach(each -> add(each, function));
+                type.asElement().getEnclosedElements().stream()
+                        .filter(each -> each.getModifiers().contains(Modifier.ABSTRACT))
+                        .forEach(each -> add(each, function));
             }
         }
 
@@ -290,13 +350,22 @@ final class Phrases {
 
         private void given(Element called, List<? extends Tree> arguments) {
             if (called instanceof ExecutableElement method) {
-                IntStream.range(0, Math.min(arguments.size(), method.getParameters().size())).forEach(i -> {
-                    add(method.getParameters().get(i), arguments.get(i));
-                    if (method.getKind() == ElementKind.CONSTRUCTOR && method.getEnclosingElement() instanceof TypeElement type) {
-                        type.getRecordComponents().stream().filter(part -> part.getSimpleName().equals(method.getParameters().get(i).getSimpleName()))
-                                .forEach(part -> add(part.getAccessor(), arguments.get(i)));
-                    }
-                });
+                IntStream.range(
+                                0,
+                                Math.min(
+                                        arguments.size(), method.getParameters().size()))
+                        .forEach(i -> {
+                            add(method.getParameters().get(i), arguments.get(i));
+                            if (method.getKind() == ElementKind.CONSTRUCTOR
+                                    && method.getEnclosingElement() instanceof TypeElement type) {
+                                type.getRecordComponents().stream()
+                                        .filter(part -> part.getSimpleName()
+                                                .equals(method.getParameters()
+                                                        .get(i)
+                                                        .getSimpleName()))
+                                        .forEach(part -> add(part.getAccessor(), arguments.get(i)));
+                            }
+                        });
             }
         }
 

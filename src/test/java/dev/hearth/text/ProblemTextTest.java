@@ -29,18 +29,28 @@ class ProblemTextTest {
 
     @Test
     void anArgumentThatNamesATextStandsForIt() {
-        String found = of(conflict(ConflictCode.OVERLAP, "@owner.node:node1", "@owner.dhcp")).found();
-        assertTrue(found.toLowerCase(Locale.ENGLISH).contains(ENGLISH.get("owner.node", Map.of("name", "node1"))), found);
+        String found = of(conflict(ConflictCode.OVERLAP, "@owner.node:node1", "@owner.dhcp"))
+                .found();
+        assertTrue(
+                found.toLowerCase(Locale.ENGLISH).contains(ENGLISH.get("owner.node", Map.of("name", "node1"))), found);
         assertTrue(found.contains(ENGLISH.get("owner.dhcp")), found);
         assertTrue(found.contains("192.168.5.9"), found);
     }
 
     @Test
     void anArgumentThatNamesNoTextIsShownAsItIs() {
-        Problem typed = Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "@home", "required", "@shape.ipv4"));
+        Problem typed =
+                Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "@home", "required", "@shape.ipv4"));
         assertTrue(of(typed).found().contains("@home"));
-        assertTrue(of(typed).required().toLowerCase(Locale.ENGLISH).contains(ENGLISH.get("shape.ipv4").toLowerCase(Locale.ENGLISH)), of(typed).required());
-        assertTrue(of(Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "a:b$1\\", "required", "{found}"))).found().contains("a:b$1\\"));
+        assertTrue(
+                of(typed)
+                        .required()
+                        .toLowerCase(Locale.ENGLISH)
+                        .contains(ENGLISH.get("shape.ipv4").toLowerCase(Locale.ENGLISH)),
+                of(typed).required());
+        assertTrue(of(Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "a:b$1\\", "required", "{found}")))
+                .found()
+                .contains("a:b$1\\"));
     }
 
     @ParameterizedTest
@@ -56,7 +66,15 @@ class ProblemTextTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = ProblemCode.class, names = {"SSH_PASSWORD_MISSING", "SSH_PASSPHRASE_MISSING", "SUDO_PASSWORD_MISSING", "DNS_CREDENTIAL_MISSING", "GIT_TOKEN_MISSING"})
+    @EnumSource(
+            value = ProblemCode.class,
+            names = {
+                "SSH_PASSWORD_MISSING",
+                "SSH_PASSPHRASE_MISSING",
+                "SUDO_PASSWORD_MISSING",
+                "DNS_CREDENTIAL_MISSING",
+                "GIT_TOKEN_MISSING"
+            })
     void whoTypesACommandIsSentToNoPage(ProblemCode code) {
         String fix = of(Problem.blocking(code, Map.of("code", "command-line"))).fix();
         assertTrue(fix.contains("terminal") && fix.contains("secrets file"), fix);
@@ -64,14 +82,17 @@ class ProblemTextTest {
 
     @Test
     void whereARouterReservesAnAddressIsSaidToWhoHasThePage() {
-        Problem dynamic = Problem.warning(ProblemCode.PREFLIGHT_ADDRESS_DYNAMIC, Map.of("node", "node1", "required", "192.168.1.11"));
+        Problem dynamic = Problem.warning(
+                ProblemCode.PREFLIGHT_ADDRESS_DYNAMIC, Map.of("node", "node1", "required", "192.168.1.11"));
         assertTrue(of(dynamic).fix().contains("the page Network"), of(dynamic).fix());
         assertFalse(of(dynamic.with("code", "command-line")).fix().contains("page"), "a terminal has none");
     }
 
     /** Two servers bear less than three with one that is slow. */
     @ParameterizedTest
-    @EnumSource(value = ProblemCode.class, names = {"PREFLIGHT_DISK_MEDIA", "PREFLIGHT_DISK_SLOW"})
+    @EnumSource(
+            value = ProblemCode.class,
+            names = {"PREFLIGHT_DISK_MEDIA", "PREFLIGHT_DISK_SLOW"})
     void nobodyIsSentToTwoServersForADisk(ProblemCode code) {
         String fix = of(Problem.warning(code, Map.of("node", "node3"))).fix();
         assertTrue(fix.contains("unless that leaves two servers"), fix);
@@ -82,7 +103,9 @@ class ProblemTextTest {
     void whatIsOnlyToldMayHaveOtherAdvice() {
         Map<String, String> node = Map.of("node", "node1");
         assertTrue(of(Problem.info(ProblemCode.PREFLIGHT_REBOOT, node)).fix().contains("one machine after the other"));
-        assertEquals("Restart node1 first.", of(Problem.warning(ProblemCode.PREFLIGHT_REBOOT, node)).fix());
+        assertEquals(
+                "Restart node1 first.",
+                of(Problem.warning(ProblemCode.PREFLIGHT_REBOOT, node)).fix());
     }
 
     @ParameterizedTest
@@ -104,8 +127,10 @@ class ProblemTextTest {
     void eachShapeThatADraftAsksForIsDescribedAndNoOther() throws IOException {
         Set<String> used = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/hearth/domain/cluster"))) {
-            for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-                Matcher matcher = Pattern.compile("\"([a-z0-9-]+)\",\\s*(?:[A-Za-z0-9]+::|text ->|word ->)").matcher(Files.readString(file));
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                Matcher matcher = Pattern.compile("\"([a-z0-9-]+)\",\\s*(?:[A-Za-z0-9]+::|text ->|word ->)")
+                        .matcher(Files.readString(file));
                 while (matcher.find()) {
                     used.add("shape." + matcher.group(1));
                 }
@@ -121,7 +146,9 @@ class ProblemTextTest {
     }
 
     private static Problem conflict(ConflictCode code, String owner, String other) {
-        return Problem.blocking(ProblemCode.ADDRESS_CONFLICT, Map.of("code", code.id(), "owner", owner, "other", other, "addresses", "192.168.5.9"));
+        return Problem.blocking(
+                ProblemCode.ADDRESS_CONFLICT,
+                Map.of("code", code.id(), "owner", owner, "other", other, "addresses", "192.168.5.9"));
     }
 
     private static ProblemText of(Problem problem) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Makes the addresses of one releases.yaml absolute.
  *
  * @param base where that file stands
- * @param rewrite root of a mirror without its own releases.yaml: it is asked for {@code <host>/<path>} of every web address
+ * @param rewrite root of a mirror without its own releases.yaml: it is asked for {@code <host>/<path>} of every web
+ *     address
  */
 record Addresses(URI base, @Nullable URI rewrite) {
     /** Two letters at least: {@code C:\mirror} is a folder. */
@@ -30,7 +31,9 @@ record Addresses(URI base, @Nullable URI rewrite) {
 
     /** A file's path or its web address. Throws also InvalidPathException. */
     static URI file(String text) throws URISyntaxException {
-        URI uri = SCHEME.matcher(text).matches() ? new URI(text.strip()) : Path.of(text).toAbsolutePath().normalize().toUri();
+        URI uri = SCHEME.matcher(text).matches()
+                ? new URI(text.strip())
+                : Path.of(text).toAbsolutePath().normalize().toUri();
         return supported(uri);
     }
 

@@ -36,11 +36,17 @@ public final class ArtifactCache implements Artifacts {
 
     /**
      * @param folder made when missing
-     * @param cluster folder of the one that the files are for: it has the sums that were seen first, and the versions that it was built with
+     * @param cluster folder of the one that the files are for: it has the sums that were seen first, and the versions
+     *     that it was built with
      * @param known which large files were found whole
      */
     public ArtifactCache(Path folder, Path cluster, KnownSums known, Clock clock) {
-        this(folder, new LockFile(cluster.resolve("lock.yaml")), known, Web.ofTheSystem(clock), Optional.of(cluster.resolve("releases.yaml")));
+        this(
+                folder,
+                new LockFile(cluster.resolve("lock.yaml")),
+                known,
+                Web.ofTheSystem(clock),
+                Optional.of(cluster.resolve("releases.yaml")));
     }
 
     /**
@@ -177,8 +183,12 @@ public final class ArtifactCache implements Artifacts {
         }
         String checksums = download.checksums();
         if (checksums != null) {
-            return new Sum(content.known(download.url()).filter(note -> checksums.equals(note.checksums()))
-                    .map(Content.Known::sha256).orElse(null), Provenance.PUBLISHED);
+            return new Sum(
+                    content.known(download.url())
+                            .filter(note -> checksums.equals(note.checksums()))
+                            .map(Content.Known::sha256)
+                            .orElse(null),
+                    Provenance.PUBLISHED);
         }
         return new Sum(firstSeen.sha256(download.name()).orElse(null), Provenance.FIRST_SEEN);
     }
@@ -189,7 +199,9 @@ public final class ArtifactCache implements Artifacts {
             sha256 = content.known(download.url()).map(Content.Known::sha256);
         }
         Optional<Path> file = sha256.isPresent() ? content.whole(sha256.get()) : Optional.empty();
-        return file.isPresent() ? Optional.of(fetched(file.get(), sha256.orElseThrow(), sum.provenance())) : Optional.empty();
+        return file.isPresent()
+                ? Optional.of(fetched(file.get(), sha256.orElseThrow(), sum.provenance()))
+                : Optional.empty();
     }
 
     private String published(Download download) throws ProblemException, InterruptedException {
@@ -202,7 +214,8 @@ public final class ArtifactCache implements Artifacts {
                 .asException());
     }
 
-    private Fetched download(Download download, Sum sum, Transfer transfer) throws ProblemException, InterruptedException, IOException {
+    private Fetched download(Download download, Sum sum, Transfer transfer)
+            throws ProblemException, InterruptedException, IOException {
         URI uri = URI.create(download.url());
         Part part = content.part(download.url());
         boolean resumed = source.download(uri, part, speeds.measuring(uri, transfer));
@@ -215,7 +228,9 @@ public final class ArtifactCache implements Artifacts {
         if (!matches(sum, found)) {
             boolean page = Html.looks(part.file());
             part.discard();
-            throw page ? Trouble.notAFile(download.url(), Html.NAME) : corrupt(download, found, String.valueOf(sum.sha256()));
+            throw page
+                    ? Trouble.notAFile(download.url(), Html.NAME)
+                    : corrupt(download, found, String.valueOf(sum.sha256()));
         }
         if (sum.sha256() == null && Html.looks(part.file())) {
             part.discard();
@@ -231,7 +246,9 @@ public final class ArtifactCache implements Artifacts {
     }
 
     private static ProblemException corrupt(Download download, String found, String required) {
-        Problem problem = Trouble.problem(ProblemCode.DOWNLOAD_CORRUPT, download.url()).with("found", found).with("required", required);
+        Problem problem = Trouble.problem(ProblemCode.DOWNLOAD_CORRUPT, download.url())
+                .with("found", found)
+                .with("required", required);
         return problem.retry(Retry.NEVER).asException();
     }
 

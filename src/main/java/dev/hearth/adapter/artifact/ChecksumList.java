@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A release's checksum file: lines {@code <sha256>  <file name>} as sha256sum writes them, binary mark and folders allowed. */
+/**
+ * A release's checksum file: lines {@code <sha256> <file name>} as sha256sum writes them, binary mark and folders
+ * allowed.
+ */
 final class ChecksumList {
     private static final Pattern LINE = Pattern.compile("\\\\?([0-9a-fA-F]{64})[ \\t]+\\*?(?:.*/)?([^/]+)");
 
@@ -28,7 +31,8 @@ final class ChecksumList {
                 .filter(Matcher::matches)
                 .filter(line -> line.group(2).equals(name))
                 .map(line -> line.group(1).toLowerCase(Locale.ROOT))
-                .distinct().toList();
+                .distinct()
+                .toList();
         return sums.size() == 1 ? Optional.of(sums.getFirst()) : Optional.empty();
     }
 }

@@ -16,15 +16,16 @@ import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cache on the disk: {@code content/<sha256>}, {@code index/<sha256 of the URL>.json}, {@code part/} for what is not
- * whole. A file's sum is computed once in a process and again when its size or time changed; a large one's also not again by the next
- * process, for the node that it is sent to compares it anyway.
+ * The cache on the disk: {@code content/<sha256>}, {@code index/<sha256 of the URL>.json}, {@code part/} for what is
+ * not whole. A file's sum is computed once in a process and again when its size or time changed; a large one's also not
+ * again by the next process, for the node that it is sent to compares it anyway.
  */
 final class Content {
     private static final JsonMapper JSON = new JsonMapper();
     private final Path root;
     /** From here on, reading a file whole takes longer than anybody wants to wait for each time. */
     private static final long LARGE = 8 << 20;
+
     private final KnownSums known;
     private final ConcurrentMap<Path, Checked> checked = new ConcurrentHashMap<>();
 
@@ -94,7 +95,8 @@ final class Content {
             return before.sha256();
         }
         String name = String.valueOf(file.getFileName());
-        String question = KnownSums.sum(List.of("file", file.toAbsolutePath().toString(), String.valueOf(size), time.toString(), name));
+        String question = KnownSums.sum(
+                List.of("file", file.toAbsolutePath().toString(), String.valueOf(size), time.toString(), name));
         boolean large = size >= LARGE;
         String sum = large && known.holds(question) ? name : Sha256.of(file);
         if (large && sum.equals(name)) {

@@ -21,12 +21,17 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 /**
- * Asks registries how much comes over the line for an image: its manifest names each layer's compressed size (OCI distribution and image
- * specification 1.1). As nobody in particular: with a token where one is given to everybody, and of private images nothing is known.
+ * Asks registries how much comes over the line for an image: its manifest names each layer's compressed size (OCI
+ * distribution and image specification 1.1). As nobody in particular: with a token where one is given to everybody, and
+ * of private images nothing is known.
  */
 final class ImageRegistries {
-    private static final String MANIFESTS = String.join(", ", "application/vnd.oci.image.index.v1+json", "application/vnd.oci.image.manifest.v1+json",
-            "application/vnd.docker.distribution.manifest.list.v2+json", "application/vnd.docker.distribution.manifest.v2+json");
+    private static final String MANIFESTS = String.join(
+            ", ",
+            "application/vnd.oci.image.index.v1+json",
+            "application/vnd.oci.image.manifest.v1+json",
+            "application/vnd.docker.distribution.manifest.list.v2+json",
+            "application/vnd.docker.distribution.manifest.v2+json");
     private static final Pattern PARAMETER = Pattern.compile("(realm|service|scope)=\"([^\"]*)\"");
     private static final JsonMapper JSON = new JsonMapper();
     private final Web web;
@@ -63,29 +68,45 @@ final class ImageRegistries {
 
         Optional<Long> size(Arch arch) throws InterruptedException {
             Optional<JsonNode> first = manifest(image.reference());
-            Optional<String> digest = first.flatMap(index -> StreamSupport.stream(index.path("manifests").spliterator(), false)
-                    .filter(each -> each.path("platform").path("os").asText().equals("linux") && each.path("platform").path("architecture").asText().equals(arch.id()))
-                    .map(each -> each.path("digest").asText()).findFirst());
-            return (digest.isPresent() ? manifest(digest.get()) : first).filter(manifest -> manifest.path("layers").isArray())
+            Optional<String> digest = first.flatMap(index -> StreamSupport.stream(
+                            index.path("manifests").spliterator(), false)
+                    .filter(each -> each.path("platform").path("os").asText().equals("linux")
+                            && each.path("platform")
+                                    .path("architecture")
+                                    .asText()
+                                    .equals(arch.id()))
+                    .map(each -> each.path("digest").asText())
+                    .findFirst());
+            return (digest.isPresent() ? manifest(digest.get()) : first)
+                    .filter(manifest -> manifest.path("layers").isArray())
                     .map(manifest -> manifest.path("config").path("size").asLong()
-                    + StreamSupport.stream(manifest.path("layers").spliterator(), false).mapToLong(layer -> layer.path("size").asLong()).sum());
+                            + StreamSupport.stream(manifest.path("layers").spliterator(), false)
+                                    .mapToLong(layer -> layer.path("size").asLong())
+                                    .sum());
         }
 
         private Optional<JsonNode> manifest(String reference) throws InterruptedException {
-            Optional<URI> place = uri(base + "/v2/" + image.path() + "/manifests/" + reference + "?ns=" + image.registry());
+            Optional<URI> place =
+                    uri(base + "/v2/" + image.path() + "/manifests/" + reference + "?ns=" + image.registry());
             if (place.isEmpty()) {
                 return Optional.empty();
             }
             Optional<HttpResponse<byte[]>> answer = web.ask(place.get(), headers());
             if (answer.filter(refusal -> refusal.statusCode() == 401).isPresent() && token.isEmpty()) {
-                token = token(answer.get().headers().firstValue("WWW-Authenticate").orElse("")).orElse("");
+                token = token(answer.get()
+                                .headers()
+                                .firstValue("WWW-Authenticate")
+                                .orElse(""))
+                        .orElse("");
                 answer = token.isEmpty() ? Optional.empty() : web.ask(place.get(), headers());
             }
             return answer.flatMap(ImageRegistries::json);
         }
 
         private Map<String, String> headers() {
-            return token.isEmpty() ? Map.of("Accept", MANIFESTS) : Map.of("Accept", MANIFESTS, "Authorization", "Bearer " + token);
+            return token.isEmpty()
+                    ? Map.of("Accept", MANIFESTS)
+                    : Map.of("Accept", MANIFESTS, "Authorization", "Bearer " + token);
         }
 
         /** Where the registry says that tokens are given; never without TLS when the registry itself has it. */
@@ -98,9 +119,14 @@ final class ImageRegistries {
             if (!realm.startsWith("https://") && (base.startsWith("https://") || !realm.startsWith("http://"))) {
                 return Optional.empty();
             }
-            Optional<URI> place = uri(realm + "?service=" + encoded(said.getOrDefault("service", "")) + "&scope=" + encoded("repository:" + image.path() + ":pull"));
-            Optional<JsonNode> answer = place.isEmpty() ? Optional.empty() : web.ask(place.get(), Map.of()).flatMap(ImageRegistries::json);
-            return answer.map(json -> json.path("token").asText(json.path("access_token").asText())).filter(word -> word.matches("[\\x21-\\x7e]+"));
+            Optional<URI> place = uri(realm + "?service=" + encoded(said.getOrDefault("service", "")) + "&scope="
+                    + encoded("repository:" + image.path() + ":pull"));
+            Optional<JsonNode> answer = place.isEmpty()
+                    ? Optional.empty()
+                    : web.ask(place.get(), Map.of()).flatMap(ImageRegistries::json);
+            return answer.map(json ->
+                            json.path("token").asText(json.path("access_token").asText()))
+                    .filter(word -> word.matches("[\\x21-\\x7e]+"));
         }
     }
 

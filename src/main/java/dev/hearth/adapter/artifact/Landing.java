@@ -89,8 +89,12 @@ final class Landing implements BodyHandler<Void> {
 
     /** A weak ETag proves too little for going on (RFC 9110, section 13.1.5). */
     private static Optional<String> validator(ResponseInfo head) {
-        return head.headers().firstValue("ETag").filter(tag -> tag.startsWith("\""))
-                .or(() -> head.headers().firstValue("ETag").isPresent() ? Optional.empty() : head.headers().firstValue("Last-Modified"));
+        return head.headers()
+                .firstValue("ETag")
+                .filter(tag -> tag.startsWith("\""))
+                .or(() -> head.headers().firstValue("ETag").isPresent()
+                        ? Optional.empty()
+                        : head.headers().firstValue("Last-Modified"));
     }
 
     private BodySubscriber<Void> save(long offset, long total) throws IOException {

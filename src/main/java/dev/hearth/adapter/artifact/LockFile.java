@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** {@code lock.yaml} in a cluster's folder. A broken one stops rather than trusts anew. */
 public final class LockFile implements FirstSeen {
     private static final int SCHEMA = 1;
-    private static final YAMLMapper YAML = new YAMLMapper(
-            YAMLFactory.builder().enable(YAMLGenerator.Feature.MINIMIZE_QUOTES).disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).build());
+    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .build());
     private final Path file;
 
     public LockFile(Path file) {
@@ -46,7 +48,8 @@ public final class LockFile implements FirstSeen {
             return;
         }
         try {
-            AtomicFile.replace(file, YAML.writeValueAsString(new Content(SCHEMA, files)).getBytes(StandardCharsets.UTF_8));
+            AtomicFile.replace(
+                    file, YAML.writeValueAsString(new Content(SCHEMA, files)).getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw Room.problem(file, e);
         }
@@ -62,8 +65,15 @@ public final class LockFile implements FirstSeen {
                 throw corrupt("empty", null);
             }
             if (content.schema() > SCHEMA) {
-                throw new ProblemException(Problem.blocking(ProblemCode.STORE_NEWER, Map.of(
-                        "path", file.toString(), "found", String.valueOf(content.schema()), "required", String.valueOf(SCHEMA))));
+                throw new ProblemException(Problem.blocking(
+                        ProblemCode.STORE_NEWER,
+                        Map.of(
+                                "path",
+                                file.toString(),
+                                "found",
+                                String.valueOf(content.schema()),
+                                "required",
+                                String.valueOf(SCHEMA))));
             }
             for (Seen seen : content.files().values()) {
                 if (seen == null || seen.sha256() == null || !seen.sha256().matches("[0-9a-f]{64}")) {
@@ -80,6 +90,7 @@ public final class LockFile implements FirstSeen {
 
     private ProblemException corrupt(String detail, @Nullable Exception cause) {
         Map<String, String> args = Map.of("path", file.toString(), "kept", file.toString());
-        return new ProblemException(Problem.blocking(ProblemCode.STORE_CORRUPT, args).detail(detail), cause);
+        return new ProblemException(
+                Problem.blocking(ProblemCode.STORE_CORRUPT, args).detail(detail), cause);
     }
 }

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a program made of downloads, so that the same one need not make it again: {@code made/<sha256 of program and question>}, a checksum
- * (CRC32C) and the text. Whoever runs from classes that may change keeps nothing.
+ * What a program made of downloads, so that the same one need not make it again: {@code made/<sha256 of program and
+ * question>}, a checksum (CRC32C) and the text. Whoever runs from classes that may change keeps nothing.
  */
 record Made(Path folder, Optional<String> program) {
     private static final Logger LOG = LoggerFactory.getLogger(Made.class);
@@ -52,7 +52,9 @@ record Made(Path folder, Optional<String> program) {
         }
         try {
             ByteBuffer kept = ByteBuffer.wrap(Files.readAllBytes(file(question)));
-            return kept.remaining() > Long.BYTES && kept.getLong() == sum(kept.slice()) ? Optional.of(StandardCharsets.UTF_8.decode(kept).toString()) : Optional.empty();
+            return kept.remaining() > Long.BYTES && kept.getLong() == sum(kept.slice())
+                    ? Optional.of(StandardCharsets.UTF_8.decode(kept).toString())
+                    : Optional.empty();
         } catch (NoSuchFileException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -64,7 +66,10 @@ record Made(Path folder, Optional<String> program) {
     void keep(String question, Supplier<String> text) {
         if (program.isPresent()) {
             byte[] bytes = text.get().getBytes(StandardCharsets.UTF_8);
-            byte[] kept = ByteBuffer.allocate(Long.BYTES + bytes.length).putLong(sum(ByteBuffer.wrap(bytes))).put(bytes).array();
+            byte[] kept = ByteBuffer.allocate(Long.BYTES + bytes.length)
+                    .putLong(sum(ByteBuffer.wrap(bytes)))
+                    .put(bytes)
+                    .array();
             try {
                 Files.createDirectories(folder);
                 AtomicFile.replace(file(question), kept);

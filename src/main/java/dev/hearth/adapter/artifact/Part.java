@@ -39,7 +39,8 @@ final class Part {
             return Optional.empty();
         }
         try {
-            return Optional.ofNullable(JSON.readValue(Files.readAllBytes(facts), Version.class)).filter(known -> known.validator() != null);
+            return Optional.ofNullable(JSON.readValue(Files.readAllBytes(facts), Version.class))
+                    .filter(known -> known.validator() != null);
         } catch (com.fasterxml.jackson.core.JsonProcessingException e) {
             return Optional.empty();
         }

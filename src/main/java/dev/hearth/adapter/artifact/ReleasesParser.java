@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads a releases.yaml, strictly: an unknown or double key is an error, with its line. */
 final class ReleasesParser {
-    private static final ObjectReader YAML = YAMLMapper.builder(
-                    YAMLFactory.builder().enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build())
+    private static final ObjectReader YAML = YAMLMapper.builder(YAMLFactory.builder()
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .build())
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build()
             .readerFor(ReleasesYaml.class);
@@ -49,8 +50,10 @@ final class ReleasesParser {
             }
             return releases(file);
         } catch (ValueInstantiationException e) {
-            String path = e.getPath().stream().map(key -> key.getFieldName() + ": ").collect(Collectors.joining());
-            throw unreadable(place(e), path + (e.getCause() == null ? "" : e.getCause().getMessage()), e);
+            String path =
+                    e.getPath().stream().map(key -> key.getFieldName() + ": ").collect(Collectors.joining());
+            throw unreadable(
+                    place(e), path + (e.getCause() == null ? "" : e.getCause().getMessage()), e);
         } catch (JsonProcessingException e) {
             throw unreadable(place(e), e.getOriginalMessage(), e);
         } catch (URISyntaxException e) {
@@ -60,7 +63,10 @@ final class ReleasesParser {
 
     /** @param place the source, with the line where one is known */
     static ProblemException unreadable(String place, String detail, @Nullable Exception cause) {
-        return new ProblemException(Problem.blocking(ProblemCode.RELEASES_UNREADABLE, Map.of("source", place)).detail(detail), cause);
+        return new ProblemException(
+                Problem.blocking(ProblemCode.RELEASES_UNREADABLE, Map.of("source", place))
+                        .detail(detail),
+                cause);
     }
 
     private String place(JsonProcessingException e) {
@@ -75,7 +81,10 @@ final class ReleasesParser {
         component(others, "metallb", file.metallb());
         component(others, "traefik", file.traefik());
         component(others, "argo-cd", file.argoCd());
-        return new Releases(k3s(file.k3s()), new Releases.KubeVip(file.kubeVip().version(), file.kubeVip().image()), others);
+        return new Releases(
+                k3s(file.k3s()),
+                new Releases.KubeVip(file.kubeVip().version(), file.kubeVip().image()),
+                others);
     }
 
     private Releases.K3s k3s(ReleasesYaml.K3s k3s) throws URISyntaxException {
@@ -89,7 +98,9 @@ final class ReleasesParser {
     }
 
     private Map<Arch, Download> perArch(
-            String name, ReleasesYaml.@Nullable PerArch<ReleasesYaml.Entry> files, ReleasesYaml.@Nullable PerArch<String> sums)
+            String name,
+            ReleasesYaml.@Nullable PerArch<ReleasesYaml.Entry> files,
+            ReleasesYaml.@Nullable PerArch<String> sums)
             throws URISyntaxException {
         Map<Arch, Download> found = new EnumMap<>(Arch.class);
         for (Arch arch : Arch.values()) {
@@ -122,13 +133,19 @@ final class ReleasesParser {
         all.put(name, new Releases.Component(component.version(), component.image(), files));
     }
 
-    private void file(Map<String, Download> files, String title, String key, ReleasesYaml.@Nullable Entry entry) throws URISyntaxException {
+    private void file(Map<String, Download> files, String title, String key, ReleasesYaml.@Nullable Entry entry)
+            throws URISyntaxException {
         if (entry != null) {
             files.put(key, download(title + " " + key, entry, null));
         }
     }
 
-    private Download download(String name, ReleasesYaml.Entry entry, @Nullable String checksums) throws URISyntaxException {
-        return new Download(name, addresses.absolute(entry.url()), entry.sha256(), checksums == null ? null : addresses.absolute(checksums));
+    private Download download(String name, ReleasesYaml.Entry entry, @Nullable String checksums)
+            throws URISyntaxException {
+        return new Download(
+                name,
+                addresses.absolute(entry.url()),
+                entry.sha256(),
+                checksums == null ? null : addresses.absolute(checksums));
     }
 }

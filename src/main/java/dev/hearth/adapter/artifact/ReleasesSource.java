@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the releases.yaml that counts: the mirror's, else the one that the plan names, else the one kept with the cluster, else the built-in one. */
+/**
+ * Finds the releases.yaml that counts: the mirror's, else the one that the plan names, else the one kept with the
+ * cluster, else the built-in one.
+ */
 final class ReleasesSource {
     private static final String NAME = "releases.yaml";
     /** Opaque, so that a relative address in the built-in file resolves to nothing. */
@@ -48,13 +51,18 @@ final class ReleasesSource {
                 return parse(own.toString(), new Addresses(own, null), yaml.get(), MIRROR);
             }
         }
-        Optional<String> named = Optional.ofNullable(sources.releases()).or(() -> kept.filter(Files::exists).map(Path::toString));
+        Optional<String> named = Optional.ofNullable(sources.releases())
+                .or(() -> kept.filter(Files::exists).map(Path::toString));
         return named.isPresent() ? given(named.get(), mirror) : builtIn(mirror);
     }
 
-    /** Writes the built-in list there when it is the one that was used: any other is kept already, by the plan, the mirror or the cluster. */
+    /**
+     * Writes the built-in list there when it is the one that was used: any other is kept already, by the plan, the
+     * mirror or the cluster.
+     */
     static void keep(Path kept, Sources sources, Releases used) throws ProblemException {
-        if (sources.releases() == null && used.equals(builtIn(sources.mirror() == null ? null : mirror(sources.mirror())))) {
+        if (sources.releases() == null
+                && used.equals(builtIn(sources.mirror() == null ? null : mirror(sources.mirror())))) {
             try {
                 AtomicFile.replace(kept, builtIn());
             } catch (IOException e) {
@@ -86,13 +94,17 @@ final class ReleasesSource {
             if (e.problem().code() == ProblemCode.DOWNLOAD_NOT_A_FILE) {
                 throw at(ReleasesParser.unreadable(own.toString(), Html.NAME, e), MIRROR);
             }
-            Problem problem = unreachable(mirror.toString(), e.problem().detail(), e).problem().retry(e.problem().retry());
+            Problem problem = unreachable(mirror.toString(), e.problem().detail(), e)
+                    .problem()
+                    .retry(e.problem().retry());
             throw new ProblemException(problem, e);
         }
     }
 
     private static ProblemException unreachable(String mirror, String detail, @Nullable Exception cause) {
-        Problem problem = Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", mirror)).at(MIRROR).detail(detail);
+        Problem problem = Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", mirror))
+                .at(MIRROR)
+                .detail(detail);
         return new ProblemException(problem, cause);
     }
 
@@ -131,7 +143,8 @@ final class ReleasesSource {
         }
     }
 
-    private static Releases parse(String source, Addresses addresses, byte[] yaml, Field field) throws ProblemException {
+    private static Releases parse(String source, Addresses addresses, byte[] yaml, Field field)
+            throws ProblemException {
         try {
             return new ReleasesParser(source, addresses).parse(yaml);
         } catch (ProblemException e) {

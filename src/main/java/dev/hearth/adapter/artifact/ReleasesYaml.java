@@ -5,7 +5,10 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** A releases.yaml as it is written; what is missing or misshapen is refused while it is read, so that the line is known. */
+/**
+ * A releases.yaml as it is written; what is missing or misshapen is refused while it is read, so that the line is
+ * known.
+ */
 record ReleasesYaml(
         @Nullable Integer schema,
         K3s k3s,
@@ -25,7 +28,12 @@ record ReleasesYaml(
         given(kubeVip, "kube-vip");
     }
 
-    record K3s(String version, Entry installer, PerArch<Entry> binary, @Nullable PerArch<Entry> images, @Nullable PerArch<String> checksums) {
+    record K3s(
+            String version,
+            Entry installer,
+            PerArch<Entry> binary,
+            @Nullable PerArch<Entry> images,
+            @Nullable PerArch<String> checksums) {
         K3s {
             given(version, "version");
             given(installer, "installer");

@@ -44,7 +44,10 @@ final class Room {
         }
         String words = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
         long free = free(path);
-        boolean full = free < LITTLE || words.contains("no space") || words.contains("not enough space") || words.contains("quota");
+        boolean full = free < LITTLE
+                || words.contains("no space")
+                || words.contains("not enough space")
+                || words.contains("quota");
         return full ? Trouble.disk(path, 0, free, e) : Trouble.unwritable(path, e);
     }
 

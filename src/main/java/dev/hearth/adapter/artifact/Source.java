@@ -62,7 +62,8 @@ final class Source {
     }
 
     /** Copied rather than used in its place: what was checked must be what is uploaded. */
-    private static void copy(URI uri, Part part, Transfer transfer) throws ProblemException, InterruptedException, IOException {
+    private static void copy(URI uri, Part part, Transfer transfer)
+            throws ProblemException, InterruptedException, IOException {
         part.begin(Optional.empty());
         try (InputStream in = open(uri)) {
             long total = Files.size(Path.of(uri));

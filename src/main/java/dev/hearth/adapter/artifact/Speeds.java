@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * How fast files came from each server, in bytes a second: a note each, written over by the next file. Losing one costs a wider guess at how
- * long a run will take.
+ * How fast files came from each server, in bytes a second: a note each, written over by the next file. Losing one costs
+ * a wider guess at how long a run will take.
  */
 final class Speeds {
     /** Fewer bytes tell more of the connection's beginning than of its speed. */
@@ -31,13 +31,17 @@ final class Speeds {
 
     Optional<Long> of(URI uri) {
         try {
-            return Optional.of(Long.parseLong(Files.readString(note(uri)).strip())).filter(speed -> speed > 0);
+            return Optional.of(Long.parseLong(Files.readString(note(uri)).strip()))
+                    .filter(speed -> speed > 0);
         } catch (IOException | NumberFormatException e) {
             return Optional.empty();
         }
     }
 
-    /** Hears what the given one hears, and notes the speed when the file is whole; what was there before it began does not count. */
+    /**
+     * Hears what the given one hears, and notes the speed when the file is whole; what was there before it began does
+     * not count.
+     */
     Transfer measuring(URI uri, Transfer transfer) {
         if (!Addresses.web(uri)) {
             return transfer;

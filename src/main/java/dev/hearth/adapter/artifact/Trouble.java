@@ -42,8 +42,8 @@ final class Trouble {
     }
 
     /**
-     * Whether asking again by itself makes sense: timeouts, resets and busy servers yes; certificates, 404 and what no address
-     * can be got for (UnresolvedAddressException is an IllegalArgumentException too) no.
+     * Whether asking again by itself makes sense: timeouts, resets and busy servers yes; certificates, 404 and what no
+     * address can be got for (UnresolvedAddressException is an IllegalArgumentException too) no.
      */
     static Retry retry(IOException e) {
         if (e instanceof StatusException answer) {
@@ -57,27 +57,40 @@ final class Trouble {
     }
 
     static ProblemException failed(URI uri, IOException e) {
-        return new ProblemException(problem(ProblemCode.DOWNLOAD_FAILED, uri.toString()).retry(retry(e)).detail(words(e)), e);
+        return new ProblemException(
+                problem(ProblemCode.DOWNLOAD_FAILED, uri.toString())
+                        .retry(retry(e))
+                        .detail(words(e)),
+                e);
     }
 
     /** A file of a folder that is missing or cannot be read. */
     static ProblemException unreadable(URI uri, IOException e) {
-        return new ProblemException(problem(ProblemCode.DOWNLOAD_FAILED, uri.toString()).detail(e.getClass().getSimpleName()), e);
+        return new ProblemException(
+                problem(ProblemCode.DOWNLOAD_FAILED, uri.toString())
+                        .detail(e.getClass().getSimpleName()),
+                e);
     }
 
     static ProblemException notAFile(String url, String found) {
-        return problem(ProblemCode.DOWNLOAD_NOT_A_FILE, url).with("found", found).asException();
+        return problem(ProblemCode.DOWNLOAD_NOT_A_FILE, url)
+                .with("found", found)
+                .asException();
     }
 
     /** The disk here failed. */
     static ProblemException disk(Path path, long needed, long free, @Nullable IOException e) {
-        Map<String, String> args = Map.of("host", "localhost", "path", path.toString(), "needed", size(needed), "free", size(free));
-        return new ProblemException(Problem.blocking(ProblemCode.DISK_FULL, args).detail(e == null ? "" : words(e)), e);
+        Map<String, String> args =
+                Map.of("host", "localhost", "path", path.toString(), "needed", size(needed), "free", size(free));
+        return new ProblemException(
+                Problem.blocking(ProblemCode.DISK_FULL, args).detail(e == null ? "" : words(e)), e);
     }
 
     static ProblemException unwritable(Path path, IOException e) {
         return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString())).detail(words(e)), e);
+                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
+                        .detail(words(e)),
+                e);
     }
 
     static Problem problem(ProblemCode code, String url) {
@@ -93,7 +106,9 @@ final class Trouble {
         if (cause(e, UnresolvedAddressException.class) != null) {
             return "unknown host";
         }
-        String kind = e instanceof ConnectException || e instanceof HttpTimeoutException || e.getMessage() == null ? e.getClass().getSimpleName() : "";
+        String kind = e instanceof ConnectException || e instanceof HttpTimeoutException || e.getMessage() == null
+                ? e.getClass().getSimpleName()
+                : "";
         String message = e.getMessage() == null ? "" : e.getMessage();
         return (kind + " " + message).strip();
     }

@@ -56,7 +56,9 @@ final class Web {
         return new Web(clock, SILENCE, Authorities::context);
     }
 
-    /** Made for the first question: to read whom this computer trusts takes longer than what most commands want to know. */
+    /**
+     * Made for the first question: to read whom this computer trusts takes longer than what most commands want to know.
+     */
     private synchronized HttpClient client() {
         if (client == null) {
             client = HttpClient.newBuilder()
@@ -77,14 +79,19 @@ final class Web {
      */
     Optional<byte[]> text(URI uri) throws ProblemException, InterruptedException {
         try {
-            HttpResponse<byte[]> answer = trying(uri, () -> {
-                HttpResponse<byte[]> got = await(request(uri).build(), HttpResponse.BodyHandlers.limiting(
-                        HttpResponse.BodyHandlers.ofByteArray(), TEXT_LIMIT), new AtomicLong());
-                if (got.statusCode() != 200 && !ABSENT.contains(got.statusCode())) {
-                    throw new Trouble.StatusException(got.statusCode(), location(got));
-                }
-                return got;
-            }, () -> 0);
+            HttpResponse<byte[]> answer = trying(
+                    uri,
+                    () -> {
+                        HttpResponse<byte[]> got = await(
+                                request(uri).build(),
+                                HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), TEXT_LIMIT),
+                                new AtomicLong());
+                        if (got.statusCode() != 200 && !ABSENT.contains(got.statusCode())) {
+                            throw new Trouble.StatusException(got.statusCode(), location(got));
+                        }
+                        return got;
+                    },
+                    () -> 0);
             if (answer.statusCode() != 200) {
                 return Optional.empty();
             }
@@ -102,21 +109,33 @@ final class Web {
         HttpRequest.Builder question = request(uri).timeout(CONNECT);
         headers.forEach(question::header);
         try {
-            return Optional.of(await(question.build(), HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), TEXT_LIMIT), new AtomicLong()));
+            return Optional.of(await(
+                    question.build(),
+                    HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), TEXT_LIMIT),
+                    new AtomicLong()));
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    /** How many bytes a file has, as its server says without sending it; empty when it does not, or does not answer soon. */
+    /**
+     * How many bytes a file has, as its server says without sending it; empty when it does not, or does not answer
+     * soon.
+     */
     Optional<Long> length(URI uri) throws InterruptedException {
         try {
-            HttpResponse<Void> answer = client()
-                    .send(request(uri).method("HEAD", HttpRequest.BodyPublishers.noBody()).timeout(CONNECT).build(),
-                    HttpResponse.BodyHandlers.discarding());
+            HttpResponse<Void> answer = client().send(
+                            request(uri)
+                                    .method("HEAD", HttpRequest.BodyPublishers.noBody())
+                                    .timeout(CONNECT)
+                                    .build(),
+                            HttpResponse.BodyHandlers.discarding());
             // A web page in the place of a file has a length too.
-            return answer.statusCode() == 200 && !Html.type(answer.headers()) ? answer.headers().firstValueAsLong("Content-Length").stream().boxed()
-                    .findFirst() : Optional.empty();
+            return answer.statusCode() == 200 && !Html.type(answer.headers())
+                    ? answer.headers().firstValueAsLong("Content-Length").stream()
+                            .boxed()
+                            .findFirst()
+                    : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -134,11 +153,13 @@ final class Web {
         return resumed;
     }
 
-    private HttpResponse<Void> attempt(URI uri, Part part, Transfer transfer) throws IOException, ProblemException, InterruptedException {
+    private HttpResponse<Void> attempt(URI uri, Part part, Transfer transfer)
+            throws IOException, ProblemException, InterruptedException {
         long have = part.size();
         Optional<Part.Version> version = part.version();
         HttpRequest.Builder request = request(uri);
-        version.ifPresent(known -> request.header("Range", "bytes=" + have + "-").header("If-Range", known.validator()));
+        version.ifPresent(
+                known -> request.header("Range", "bytes=" + have + "-").header("If-Range", known.validator()));
         AtomicLong activity = new AtomicLong();
         Landing landing = new Landing(part, version, transfer, activity::incrementAndGet);
         HttpResponse<Void> answer;
@@ -204,8 +225,11 @@ final class Web {
                 }
             }
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause
-                    : e.getCause() instanceof UncheckedIOException unchecked ? unchecked.getCause() : new IOException(e.getCause());
+            throw e.getCause() instanceof IOException cause
+                    ? cause
+                    : e.getCause() instanceof UncheckedIOException unchecked
+                            ? unchecked.getCause()
+                            : new IOException(e.getCause());
         } finally {
             answer.cancel(true);
         }
@@ -217,7 +241,10 @@ final class Web {
 
     /** Where a redirect leads that was not followed. */
     private static String location(HttpResponse<?> answer) {
-        return answer.headers().firstValue("Location").map(to -> " to " + to.replaceFirst("\\?.*", "")).orElse("");
+        return answer.headers()
+                .firstValue("Location")
+                .map(to -> " to " + to.replaceFirst("\\?.*", ""))
+                .orElse("");
     }
 
     private static long size(Part part) {

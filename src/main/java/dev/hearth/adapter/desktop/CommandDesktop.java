@@ -14,6 +14,7 @@ public final class CommandDesktop implements DesktopSession {
     private static final Logger LOG = LoggerFactory.getLogger(CommandDesktop.class);
     /** A command that cannot keep a computer awake says so within this time. */
     private static final long REFUSAL_MILLIS = 700;
+
     private static final long ANNOUNCING_SECONDS = 5;
 
     private final SystemCommands commands;
@@ -56,7 +57,9 @@ public final class CommandDesktop implements DesktopSession {
     public boolean announce(String title, String text) {
         for (List<String> command : commands.announce(title, text)) {
             Optional<Process> process = start(command);
-            if (process.isPresent() && ended(process.get(), TimeUnit.SECONDS.toMillis(ANNOUNCING_SECONDS)) && process.get().exitValue() == 0) {
+            if (process.isPresent()
+                    && ended(process.get(), TimeUnit.SECONDS.toMillis(ANNOUNCING_SECONDS))
+                    && process.get().exitValue() == 0) {
                 return true;
             }
             process.ifPresent(Process::destroy);
@@ -66,7 +69,10 @@ public final class CommandDesktop implements DesktopSession {
 
     private static Optional<Process> start(List<String> command) {
         try {
-            return Optional.of(new ProcessBuilder(command).redirectOutput(ProcessBuilder.Redirect.DISCARD).redirectError(ProcessBuilder.Redirect.DISCARD).start());
+            return Optional.of(new ProcessBuilder(command)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start());
         } catch (IOException e) {
             LOG.debug("{}: {}", command.getFirst(), e.getMessage());
             return Optional.empty();

@@ -17,6 +17,7 @@ import software.amazon.awssdk.core.exception.SdkException;
 final class AwsRefusals {
     /** {@code Signature expired: 20261122T150000Z is now earlier than 20261122T151000Z (20261122T151500Z - 5 min.)}. */
     private static final Pattern TIMES = Pattern.compile("(\\d{8}T\\d{6}Z) is .*\\((\\d{8}T\\d{6}Z)");
+
     private static final Pattern ACTION = Pattern.compile("not authorized to perform: (\\S+)(?: on resource: (\\S+))?");
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmssX", Locale.ROOT);
     private final String accessKeyId;
@@ -45,11 +46,19 @@ final class AwsRefusals {
                 Vendor.AWS.unknown(accessKeyId).detail(words);
             case "IncompleteSignature" -> Vendor.AWS.malformed().detail(words);
             case "SignatureDoesNotMatch", "InvalidSignatureException" ->
-                TIMES.matcher(message).find() ? clock(message).detail(words) : Vendor.AWS.wrongSecret(accessKeyId).detail(words);
-            case "RequestExpired", "RequestTimeTooSkewed", "RequestInTheFuture" -> clock(message).detail(words);
-            case "AccessDenied", "AccessDeniedException", "UnauthorizedOperation" -> Vendor.AWS.forbidden(permission(message)).detail(words);
-            case "Throttling", "ThrottlingException", "ThrottledException", "TooManyRequestsException", "RequestLimitExceeded", "PriorRequestNotComplete" ->
-                Vendor.AWS.throttled(1).detail(words);
+                TIMES.matcher(message).find()
+                        ? clock(message).detail(words)
+                        : Vendor.AWS.wrongSecret(accessKeyId).detail(words);
+            case "RequestExpired", "RequestTimeTooSkewed", "RequestInTheFuture" ->
+                clock(message).detail(words);
+            case "AccessDenied", "AccessDeniedException", "UnauthorizedOperation" ->
+                Vendor.AWS.forbidden(permission(message)).detail(words);
+            case "Throttling",
+                    "ThrottlingException",
+                    "ThrottledException",
+                    "TooManyRequestsException",
+                    "RequestLimitExceeded",
+                    "PriorRequestNotComplete" -> Vendor.AWS.throttled(1).detail(words);
             case "NoSuchHostedZone" -> Vendor.AWS.zoneMissing(name, List.of()).detail(words);
             default -> other(status, words, name);
         };
@@ -59,12 +68,16 @@ final class AwsRefusals {
         if (status == 429) {
             return Vendor.AWS.throttled(1).detail(words);
         }
-        return status >= 500 ? Vendor.unreachable(host, "HTTP " + status + " " + words) : Vendor.AWS.rejected(name, "HTTP " + status + " " + words);
+        return status >= 500
+                ? Vendor.unreachable(host, "HTTP " + status + " " + words)
+                : Vendor.AWS.rejected(name, "HTTP " + status + " " + words);
     }
 
     private static Problem clock(String message) {
         Matcher times = TIMES.matcher(message);
-        return times.find() ? Vendor.AWS.clock(read(times.group(1)), read(times.group(2))) : Vendor.AWS.clock(Instant.now().toString(), "-");
+        return times.find()
+                ? Vendor.AWS.clock(read(times.group(1)), read(times.group(2)))
+                : Vendor.AWS.clock(Instant.now().toString(), "-");
     }
 
     private static String read(String stamp) {

@@ -29,7 +29,10 @@ final class CloudflareApi implements DnsApi {
         List<DnsZone> zones = new ArrayList<>();
         for (int page = 1, pages = 1; page <= pages; page++) {
             Rest.Reply reply = accepted(rest.get("/zones?status=active&per_page=50&page=" + page), "Zone:Read", name);
-            reply.body().path("result").forEach(zone -> zones.add(new DnsZone(zone.path("id").asText(), zone.path("name").asText())));
+            reply.body()
+                    .path("result")
+                    .forEach(zone -> zones.add(new DnsZone(
+                            zone.path("id").asText(), zone.path("name").asText())));
             pages = reply.body().path("result_info").path("total_pages").asInt(1);
         }
         return Vendor.CLOUDFLARE.holding(name, zones);
@@ -42,7 +45,8 @@ final class CloudflareApi implements DnsApi {
 
     @Override
     public void addText(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
-        Rest.Reply reply = rest.post("/zones/" + zone.id() + "/dns_records",
+        Rest.Reply reply = rest.post(
+                "/zones/" + zone.id() + "/dns_records",
                 Map.of("type", "TXT", "name", name, "content", TextValue.quoted(value), "ttl", TTL));
         if (codes(reply.body()).stream().noneMatch(THERE_ALREADY::contains)) {
             accepted(reply, "DNS:Edit", name);
@@ -62,9 +66,16 @@ final class CloudflareApi implements DnsApi {
     }
 
     private List<TextRecord> records(DnsZone zone, String name) throws ProblemException, InterruptedException {
-        Rest.Reply reply = accepted(rest.get("/zones/" + zone.id() + "/dns_records?type=TXT&per_page=100&name=" + Rest.escaped(name)), "DNS:Read", name);
+        Rest.Reply reply = accepted(
+                rest.get("/zones/" + zone.id() + "/dns_records?type=TXT&per_page=100&name=" + Rest.escaped(name)),
+                "DNS:Read",
+                name);
         List<TextRecord> records = new ArrayList<>();
-        reply.body().path("result").forEach(record -> records.add(new TextRecord(record.path("id").asText(), TextValue.plain(record.path("content").asText()))));
+        reply.body()
+                .path("result")
+                .forEach(record -> records.add(new TextRecord(
+                        record.path("id").asText(),
+                        TextValue.plain(record.path("content").asText()))));
         return records;
     }
 
@@ -75,7 +86,10 @@ final class CloudflareApi implements DnsApi {
         throw refusal(reply, permission, name).asException();
     }
 
-    /** 6003 header malformed; 1000, 9109 token unknown; 9109 and 10000 not allowed (Cloudflare, "Troubleshooting API tokens"). */
+    /**
+     * 6003 header malformed; 1000, 9109 token unknown; 9109 and 10000 not allowed (Cloudflare, "Troubleshooting API
+     * tokens").
+     */
     private static Problem refusal(Rest.Reply reply, String permission, String name) {
         Set<Integer> codes = codes(reply.body());
         String words = "HTTP " + reply.status() + " " + reply.body().path("errors");
@@ -87,7 +101,9 @@ final class CloudflareApi implements DnsApi {
         if (reply.status() == 401 || invalid || unasked) {
             return Vendor.CLOUDFLARE.unknown("API token").detail(words);
         }
-        return reply.status() == 403 ? Vendor.CLOUDFLARE.forbidden(permission).detail(words) : Vendor.CLOUDFLARE.rejected(name, words);
+        return reply.status() == 403
+                ? Vendor.CLOUDFLARE.forbidden(permission).detail(words)
+                : Vendor.CLOUDFLARE.rejected(name, words);
     }
 
     private static Set<Integer> codes(JsonNode body) {

@@ -20,7 +20,9 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
-/** Walks from the root to a name by asking each zone's servers for the next one's, without recursion (RFC 1034, 5.3.3). */
+/**
+ * Walks from the root to a name by asking each zone's servers for the next one's, without recursion (RFC 1034, 5.3.3).
+ */
 final class Delegations {
     private static final int ASKED = 4;
     private final Surroundings surroundings;
@@ -57,8 +59,10 @@ final class Delegations {
             try {
                 Message answer = exchange.ask(at(server), name, type, false);
                 boolean usable = answer.getRcode() == Rcode.NOERROR || answer.getRcode() == Rcode.NXDOMAIN;
-                // neither its own nor a delegation: a router that keeps port 53 for itself, whose "nothing" must not count
-                boolean itsOwn = answer.getHeader().getFlag(Flags.AA) || !servers(answer, name).isEmpty();
+                // neither its own nor a delegation: a router that keeps port 53 for itself, whose "nothing" must not
+                // count
+                boolean itsOwn = answer.getHeader().getFlag(Flags.AA)
+                        || !servers(answer, name).isEmpty();
                 if (usable && itsOwn) {
                     return answer;
                 }
@@ -67,20 +71,31 @@ final class Delegations {
                 failure = String.valueOf(e.getMessage());
             }
         }
-        throw Vendor.unreachable(cut.servers().stream().limit(ASKED).map(NameServer::name).collect(Collectors.joining(", ")), failure).asException();
+        throw Vendor.unreachable(
+                        cut.servers().stream()
+                                .limit(ASKED)
+                                .map(NameServer::name)
+                                .collect(Collectors.joining(", ")),
+                        failure)
+                .asException();
     }
 
     InetSocketAddress at(NameServer server) {
         return new InetSocketAddress(server.address().toString(), surroundings.port());
     }
 
-    /** As the desktop's resolvers name them, so that a network with a root of its own is walked too; else the well-known ones. */
+    /**
+     * As the desktop's resolvers name them, so that a network with a root of its own is walked too; else the well-known
+     * ones.
+     */
     private Cut root() throws InterruptedException {
         Optional<Message> answer = resolvers.ask(Name.root, Type.NS);
         List<NameServer> named = new ArrayList<>();
         if (answer.isPresent()) {
-            for (Name name : servers(answer.get(), Name.root).stream().limit(ASKED).toList()) {
-                address(name, answer.get()).ifPresent(address -> named.add(new NameServer(Exchange.undotted(name), address)));
+            for (Name name :
+                    servers(answer.get(), Name.root).stream().limit(ASKED).toList()) {
+                address(name, answer.get())
+                        .ifPresent(address -> named.add(new NameServer(Exchange.undotted(name), address)));
             }
         }
         surroundings.roots().forEach(address -> named.add(new NameServer(address, Ipv4.of(address))));
@@ -91,8 +106,11 @@ final class Delegations {
     private static List<Name> servers(Message answer, Name zone) {
         for (int section : new int[] {Section.ANSWER, Section.AUTHORITY}) {
             List<Name> names = answer.getSection(section).stream()
-                    .filter(record -> record instanceof NSRecord && record.getName().equals(zone))
-                    .map(record -> ((NSRecord) record).getTarget()).sorted().toList();
+                    .filter(record ->
+                            record instanceof NSRecord && record.getName().equals(zone))
+                    .map(record -> ((NSRecord) record).getTarget())
+                    .sorted()
+                    .toList();
             if (!names.isEmpty()) {
                 return names;
             }
@@ -100,14 +118,17 @@ final class Delegations {
         return List.of();
     }
 
-    private List<NameServer> addressed(Name zone, List<Name> names, Message answer) throws ProblemException, InterruptedException {
+    private List<NameServer> addressed(Name zone, List<Name> names, Message answer)
+            throws ProblemException, InterruptedException {
         List<NameServer> servers = new ArrayList<>();
         for (Name name : names) {
             address(name, answer).ifPresent(address -> servers.add(new NameServer(Exchange.undotted(name), address)));
         }
         if (servers.isEmpty()) {
-            throw Vendor.unreachable(names.stream().map(Exchange::undotted).collect(Collectors.joining(", ")),
-                    "no IPv4 address is known for any server of " + Exchange.undotted(zone)).asException();
+            throw Vendor.unreachable(
+                            names.stream().map(Exchange::undotted).collect(Collectors.joining(", ")),
+                            "no IPv4 address is known for any server of " + Exchange.undotted(zone))
+                    .asException();
         }
         return servers;
     }

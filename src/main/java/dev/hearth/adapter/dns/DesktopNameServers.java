@@ -44,7 +44,10 @@ public final class DesktopNameServers implements NameServers {
         Name name = Exchange.name(zone);
         Cut closest = delegations.path(name).getLast();
         if (!closest.zone().equals(name)) {
-            throw Problem.blocking(ProblemCode.DNS_NOT_DELEGATED, Map.of("zone", zone, "found", Exchange.undotted(closest.zone()))).asException();
+            throw Problem.blocking(
+                            ProblemCode.DNS_NOT_DELEGATED,
+                            Map.of("zone", zone, "found", Exchange.undotted(closest.zone())))
+                    .asException();
         }
         return closest.servers();
     }
@@ -60,20 +63,27 @@ public final class DesktopNameServers implements NameServers {
         boolean usable = answer.getRcode() == Rcode.NOERROR || answer.getRcode() == Rcode.NXDOMAIN;
         if (!usable || !answer.getHeader().getFlag(Flags.AA)) {
             // without authority: a router that keeps port 53 for itself, or a server that does not have the zone
-            throw Vendor.unreachable(server.name(), Rcode.string(answer.getRcode()) + (usable ? ", without authority (AA)" : "")).asException();
+            throw Vendor.unreachable(
+                            server.name(), Rcode.string(answer.getRcode()) + (usable ? ", without authority (AA)" : ""))
+                    .asException();
         }
         return Rfc2136Api.texts(answer);
     }
 
     @Override
     public List<String> resolvedTexts(String name) throws InterruptedException {
-        return resolvers.ask(Exchange.name(name), Type.TXT).map(Rfc2136Api::texts).orElse(List.of());
+        return resolvers
+                .ask(Exchange.name(name), Type.TXT)
+                .map(Rfc2136Api::texts)
+                .orElse(List.of());
     }
 
     @Override
     public boolean publicResolverAnswers(String zone) throws InterruptedException {
         try {
-            return exchange.ask(publicResolver, Exchange.name(zone), Type.SOA, true).getRcode() == Rcode.NOERROR;
+            return exchange.ask(publicResolver, Exchange.name(zone), Type.SOA, true)
+                            .getRcode()
+                    == Rcode.NOERROR;
         } catch (IOException e) {
             return false;
         }
@@ -94,11 +104,17 @@ public final class DesktopNameServers implements NameServers {
 
     /** An alias is followed by the desktop's resolvers, which can do that (RFC 8659, 3: as any other lookup). */
     private List<String> authoritiesAt(Name level, List<Cut> path) throws ProblemException, InterruptedException {
-        Cut closest = path.stream().filter(cut -> level.subdomain(cut.zone())).reduce((above, below) -> below).orElseThrow();
+        Cut closest = path.stream()
+                .filter(cut -> level.subdomain(cut.zone()))
+                .reduce((above, below) -> below)
+                .orElseThrow();
         Message answer = delegations.ask(closest, level, Type.CAA);
         boolean alias = answer.getSection(Section.ANSWER).stream().anyMatch(CNAMERecord.class::isInstance);
-        return (alias ? resolvers.ask(level, Type.CAA).orElse(answer) : answer).getSection(Section.ANSWER).stream()
-                .filter(CAARecord.class::isInstance).map(CAARecord.class::cast)
-                .map(record -> record.getTag() + " \"" + record.getValue() + "\"").toList();
+        return (alias ? resolvers.ask(level, Type.CAA).orElse(answer) : answer)
+                .getSection(Section.ANSWER).stream()
+                        .filter(CAARecord.class::isInstance)
+                        .map(CAARecord.class::cast)
+                        .map(record -> record.getTag() + " \"" + record.getValue() + "\"")
+                        .toList();
     }
 }

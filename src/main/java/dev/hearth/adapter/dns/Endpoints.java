@@ -13,6 +13,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Endpoints(@Nullable URI route53, URI cloudflare, URI digitalOcean) {
     /** The real ones. */
-    public static final Endpoints INTERNET =
-            new Endpoints(null, URI.create("https://api.cloudflare.com/client/v4"), URI.create("https://api.digitalocean.com/v2"));
+    public static final Endpoints INTERNET = new Endpoints(
+            null, URI.create("https://api.cloudflare.com/client/v4"), URI.create("https://api.digitalocean.com/v2"));
 }

@@ -24,6 +24,7 @@ import org.xbill.DNS.TextParseException;
 final class Exchange {
     /** What passes every network unbroken (dnsflagday.net/2020). */
     private static final int PAYLOAD = 1232;
+
     private static final int TRIES = 2;
     private final Duration patience;
 
@@ -33,7 +34,8 @@ final class Exchange {
     }
 
     /** Asks for a record. */
-    Message ask(InetSocketAddress server, Name name, int type, boolean recursion) throws IOException, InterruptedException {
+    Message ask(InetSocketAddress server, Name name, int type, boolean recursion)
+            throws IOException, InterruptedException {
         Message question = question(name, type);
         if (!recursion) {
             question.getHeader().unsetFlag(Flags.RD);
@@ -46,7 +48,8 @@ final class Exchange {
     }
 
     /** @throws IOException when no answer came that could be read */
-    Message send(InetSocketAddress server, Message question, @Nullable TSIG key) throws IOException, InterruptedException {
+    Message send(InetSocketAddress server, Message question, @Nullable TSIG key)
+            throws IOException, InterruptedException {
         SimpleResolver resolver = new SimpleResolver(server);
         resolver.setTimeout(patience);
         resolver.setTSIGKey(key);
@@ -71,7 +74,8 @@ final class Exchange {
             throw (IOException) new SocketTimeoutException("no answer").initCause(e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof SocketTimeoutException || e.getCause() instanceof TimeoutException) {
-                throw (IOException) new SocketTimeoutException("no answer within " + patience.toMillis() + " ms").initCause(e.getCause());
+                throw (IOException) new SocketTimeoutException("no answer within " + patience.toMillis() + " ms")
+                        .initCause(e.getCause());
             }
             throw e.getCause() instanceof IOException cause ? cause : new IOException(e.getCause());
         } finally {

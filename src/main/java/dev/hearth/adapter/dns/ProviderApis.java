@@ -25,11 +25,17 @@ public final class ProviderApis implements DnsApis {
     @Override
     public DnsApi open(DnsProvider provider, Secret credential) throws ProblemException {
         return switch (provider) {
-            case DnsProvider.Route53 account -> new Route53Api(account, Vendor.AWS.shaped(credential), endpoints.route53(), throttling);
+            case DnsProvider.Route53 account ->
+                new Route53Api(account, Vendor.AWS.shaped(credential), endpoints.route53(), throttling);
             case DnsProvider.Cloudflare account ->
-                new CloudflareApi(new Rest(endpoints.cloudflare(), Vendor.CLOUDFLARE.shaped(credential), Vendor.CLOUDFLARE, throttling));
+                new CloudflareApi(new Rest(
+                        endpoints.cloudflare(), Vendor.CLOUDFLARE.shaped(credential), Vendor.CLOUDFLARE, throttling));
             case DnsProvider.DigitalOcean account ->
-                new DigitalOceanApi(new Rest(endpoints.digitalOcean(), Vendor.DIGITAL_OCEAN.shaped(credential), Vendor.DIGITAL_OCEAN, throttling));
+                new DigitalOceanApi(new Rest(
+                        endpoints.digitalOcean(),
+                        Vendor.DIGITAL_OCEAN.shaped(credential),
+                        Vendor.DIGITAL_OCEAN,
+                        throttling));
             case DnsProvider.Rfc2136 server -> new Rfc2136Api(server, credential);
         };
     }

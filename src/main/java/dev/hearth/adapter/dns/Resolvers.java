@@ -39,11 +39,14 @@ final class Resolvers {
     }
 
     Optional<Ipv4> address(Name name) throws InterruptedException {
-        return ask(name, Type.A).flatMap(answer -> addresses(answer, Section.ANSWER).stream().findFirst());
+        return ask(name, Type.A)
+                .flatMap(answer -> addresses(answer, Section.ANSWER).stream().findFirst());
     }
 
     static List<Ipv4> addresses(Message answer, int section) {
-        return answer.getSection(section).stream().filter(ARecord.class::isInstance)
-                .map(record -> Ipv4.of(((ARecord) record).getAddress().getHostAddress())).toList();
+        return answer.getSection(section).stream()
+                .filter(ARecord.class::isInstance)
+                .map(record -> Ipv4.of(((ARecord) record).getAddress().getHostAddress()))
+                .toList();
     }
 }

@@ -45,7 +45,11 @@ final class Rest implements AutoCloseable {
         this.token = token;
         this.vendor = vendor;
         this.throttling = throttling;
-        this.client = HttpClient.newBuilder().connectTimeout(CONNECT).proxy(ProxySelector.getDefault()).sslContext(Authorities.context()).build();
+        this.client = HttpClient.newBuilder()
+                .connectTimeout(CONNECT)
+                .proxy(ProxySelector.getDefault())
+                .sslContext(Authorities.context())
+                .build();
     }
 
     /** @param body missing when it was not JSON */
@@ -61,7 +65,10 @@ final class Rest implements AutoCloseable {
 
     Reply post(String path, Map<String, Object> body) throws ProblemException, InterruptedException {
         try {
-            return send(request(path).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body))).build());
+            return send(request(path)
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)))
+                    .build());
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException("a map of texts and numbers is always JSON", e);
         }
@@ -76,7 +83,9 @@ final class Rest implements AutoCloseable {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(base + path)).header("Accept", "application/json").header("User-Agent", "hearth")
+        return HttpRequest.newBuilder(URI.create(base + path))
+                .header("Accept", "application/json")
+                .header("User-Agent", "hearth")
                 .header("Authorization", "Bearer " + token.revealText());
     }
 
@@ -85,7 +94,8 @@ final class Rest implements AutoCloseable {
         return throttling.trying(() -> {
             HttpResponse<String> answer;
             try {
-                answer = Patiently.call(limit, () -> client.send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8)));
+                answer = Patiently.call(
+                        limit, () -> client.send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8)));
             } catch (IOException e) {
                 throw Vendor.failed(base.getAuthority(), e);
             }
@@ -93,7 +103,8 @@ final class Rest implements AutoCloseable {
                 throw vendor.throttled(pause(answer.headers())).asException();
             }
             if (answer.statusCode() >= 500) {
-                throw Vendor.unreachable(base.getAuthority(), "HTTP " + answer.statusCode()).asException();
+                throw Vendor.unreachable(base.getAuthority(), "HTTP " + answer.statusCode())
+                        .asException();
             }
             return new Reply(answer.statusCode(), read(answer.body()));
         });
@@ -116,7 +127,10 @@ final class Rest implements AutoCloseable {
     }
 
     private static long number(HttpHeaders headers, String name) {
-        return headers.firstValue(name).filter(text -> text.matches("\\d{1,10}")).map(Long::parseLong).orElse(0L);
+        return headers.firstValue(name)
+                .filter(text -> text.matches("\\d{1,10}"))
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 
     @Override

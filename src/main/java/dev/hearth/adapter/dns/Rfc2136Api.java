@@ -31,7 +31,10 @@ import org.xbill.DNS.TXTRecord;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
-/** The primary itself, by dynamic updates (RFC 2136) signed with TSIG (RFC 8945). Questions are signed too: views may go by the key. */
+/**
+ * The primary itself, by dynamic updates (RFC 2136) signed with TSIG (RFC 8945). Questions are signed too: views may go
+ * by the key.
+ */
 final class Rfc2136Api implements DnsApi {
     private static final long TTL = 60;
     private final DnsProvider.Rfc2136 primary;
@@ -54,16 +57,22 @@ final class Rfc2136Api implements DnsApi {
         Message answer = send(question, name);
         for (int section : new int[] {Section.ANSWER, Section.AUTHORITY}) {
             for (Record record : answer.getSection(section)) {
-                // an answer without authority is of some other server's zone; the root and top-level domains are nobody's own
-                if (record instanceof SOARecord && answer.getHeader().getFlag(Flags.AA) && record.getName().labels() > 2
+                // an answer without authority is of some other server's zone; the root and top-level domains are
+                // nobody's own
+                if (record instanceof SOARecord
+                        && answer.getHeader().getFlag(Flags.AA)
+                        && record.getName().labels() > 2
                         && Exchange.name(name).subdomain(record.getName())) {
                     String zone = Exchange.undotted(record.getName());
                     return new DnsZone(zone, zone);
                 }
             }
         }
-        throw Problem.blocking(ProblemCode.DNS_ZONE_MISSING, Map.of("provider", server, "domain", name, "zones", "-", "page", server))
-                .detail(Rcode.string(answer.getRcode())).asException();
+        throw Problem.blocking(
+                        ProblemCode.DNS_ZONE_MISSING,
+                        Map.of("provider", server, "domain", name, "zones", "-", "page", server))
+                .detail(Rcode.string(answer.getRcode()))
+                .asException();
     }
 
     @Override
@@ -74,7 +83,11 @@ final class Rfc2136Api implements DnsApi {
     }
 
     static List<String> texts(Message answer) {
-        return answer.getSection(Section.ANSWER).stream().filter(TXTRecord.class::isInstance).map(TXTRecord.class::cast).map(Rfc2136Api::text).toList();
+        return answer.getSection(Section.ANSWER).stream()
+                .filter(TXTRecord.class::isInstance)
+                .map(TXTRecord.class::cast)
+                .map(Rfc2136Api::text)
+                .toList();
     }
 
     private static String text(TXTRecord record) {
@@ -103,18 +116,25 @@ final class Rfc2136Api implements DnsApi {
 
     private void updated(Message answer, String name) throws ProblemException {
         switch (answer.getRcode()) {
-            case Rcode.NOERROR -> { }
-            case Rcode.REFUSED, Rcode.NOTAUTH -> throw tsig(ProblemCode.DNS_TSIG_REFUSED).with("name", name).detail(Rcode.string(answer.getRcode())).asException();
+            case Rcode.NOERROR -> {}
+            case Rcode.REFUSED, Rcode.NOTAUTH ->
+                throw tsig(ProblemCode.DNS_TSIG_REFUSED)
+                        .with("name", name)
+                        .detail(Rcode.string(answer.getRcode()))
+                        .asException();
             case Rcode.SERVFAIL -> throw Vendor.unreachable(server, "SERVFAIL").asException();
-            default -> throw Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name))
-                    .detail(Rcode.string(answer.getRcode())).asException();
+            default ->
+                throw Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name))
+                        .detail(Rcode.string(answer.getRcode()))
+                        .asException();
         }
     }
 
     private Message send(Message question, String name) throws ProblemException, InterruptedException {
         Message answer;
         try {
-            answer = exchange.send(new InetSocketAddress(InetAddress.getByName(primary.server()), primary.port()), question, key());
+            answer = exchange.send(
+                    new InetSocketAddress(InetAddress.getByName(primary.server()), primary.port()), question, key());
         } catch (UnknownHostException e) {
             throw new ProblemException(Vendor.unreachable(server, "unknown host"), e);
         } catch (IOException e) {
@@ -122,19 +142,33 @@ final class Rfc2136Api implements DnsApi {
         }
         TSIGRecord signature = answer.getTSIG();
         switch (signature == null ? Rcode.NOERROR : signature.getError()) {
-            case Rcode.NOERROR -> { }
+            case Rcode.NOERROR -> {}
             case Rcode.BADKEY -> throw tsig(ProblemCode.DNS_TSIG_KEY_UNKNOWN).asException();
             case Rcode.BADSIG -> throw tsig(ProblemCode.DNS_TSIG_SECRET_WRONG).asException();
-            case Rcode.BADTIME -> throw Problem.blocking(ProblemCode.DNS_CLOCK,
-                    Map.of("provider", server, "found", Instant.now().toString(), "required", theirs(signature))).detail("BADTIME").asException();
-            default -> throw Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name))
-                    .detail("TSIG error " + signature.getError()).asException();
+            case Rcode.BADTIME ->
+                throw Problem.blocking(
+                                ProblemCode.DNS_CLOCK,
+                                Map.of(
+                                        "provider",
+                                        server,
+                                        "found",
+                                        Instant.now().toString(),
+                                        "required",
+                                        theirs(signature)))
+                        .detail("BADTIME")
+                        .asException();
+            default ->
+                throw Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name))
+                        .detail("TSIG error " + signature.getError())
+                        .asException();
         }
         if (!answer.isVerified()) {
             // REFUSED may come unsigned; anything else without the primary's signature could be anybody's
-            throw (answer.getRcode() == Rcode.REFUSED ? tsig(ProblemCode.DNS_TSIG_REFUSED).with("name", name)
-                    : Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name)))
-                    .detail(Rcode.string(answer.getRcode()) + ", not signed").asException();
+            throw (answer.getRcode() == Rcode.REFUSED
+                            ? tsig(ProblemCode.DNS_TSIG_REFUSED).with("name", name)
+                            : Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name)))
+                    .detail(Rcode.string(answer.getRcode()) + ", not signed")
+                    .asException();
         }
         return answer;
     }
@@ -153,7 +187,15 @@ final class Rfc2136Api implements DnsApi {
     }
 
     private Problem tsig(ProblemCode code) {
-        return Problem.blocking(code, Map.of("server", server, "key", primary.keyName(), "algorithm", primary.algorithm().dnsName()));
+        return Problem.blocking(
+                code,
+                Map.of(
+                        "server",
+                        server,
+                        "key",
+                        primary.keyName(),
+                        "algorithm",
+                        primary.algorithm().dnsName()));
     }
 
     private TSIG key() throws ProblemException {

@@ -3,7 +3,10 @@ package dev.hearth.adapter.dns;
 
 import java.nio.charset.StandardCharsets;
 
-/** A TXT value as master files write it (RFC 1035, 5.1): quoted strings of at most 255 bytes; Route 53 and Cloudflare speak it. */
+/**
+ * A TXT value as master files write it (RFC 1035, 5.1): quoted strings of at most 255 bytes; Route 53 and Cloudflare
+ * speak it.
+ */
 final class TextValue {
     private static final int LONGEST = 255;
 

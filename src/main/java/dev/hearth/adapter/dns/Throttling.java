@@ -5,7 +5,10 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import java.time.Duration;
 
-/** Asks again when a provider wants fewer requests, after the pause that it names, but never keeps anybody waiting for long. */
+/**
+ * Asks again when a provider wants fewer requests, after the pause that it names, but never keeps anybody waiting for
+ * long.
+ */
 final class Throttling {
     private static final int TRIES = 5;
     private static final Duration LONGEST = Duration.ofSeconds(20);
@@ -38,7 +41,8 @@ final class Throttling {
                 if (e.problem().code() != ProblemCode.DNS_THROTTLED || tries == TRIES) {
                     throw e;
                 }
-                Duration wait = Duration.ofSeconds(Long.parseLong(e.problem().args().getOrDefault("seconds", "1")));
+                Duration wait =
+                        Duration.ofSeconds(Long.parseLong(e.problem().args().getOrDefault("seconds", "1")));
                 if (wait.compareTo(LONGEST) > 0) {
                     throw e;
                 }

@@ -29,8 +29,8 @@ enum Vendor {
     }
 
     /**
-     * The credential, when it can be one: a line of visible ASCII. Anything else would end in an exception of the HTTP client that
-     * quotes the header.
+     * The credential, when it can be one: a line of visible ASCII. Anything else would end in an exception of the HTTP
+     * client that quotes the header.
      */
     Secret shaped(Secret credential) throws ProblemException {
         for (byte letter : credential.reveal()) {
@@ -66,27 +66,36 @@ enum Vendor {
     }
 
     Problem throttled(long seconds) {
-        return Problem.blocking(ProblemCode.DNS_THROTTLED, Map.of("provider", title, "seconds", Long.toString(seconds))).retry(Retry.SOON);
+        return Problem.blocking(ProblemCode.DNS_THROTTLED, Map.of("provider", title, "seconds", Long.toString(seconds)))
+                .retry(Retry.SOON);
     }
 
     Problem rejected(String name, String words) {
-        return Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", title, "name", name)).detail(words);
+        return Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", title, "name", name))
+                .detail(words);
     }
 
     Problem zoneMissing(String name, List<DnsZone> zones) {
-        String there = zones.isEmpty() ? "-" : zones.stream().map(DnsZone::name).distinct().sorted().collect(Collectors.joining(", "));
+        String there = zones.isEmpty()
+                ? "-"
+                : zones.stream().map(DnsZone::name).distinct().sorted().collect(Collectors.joining(", "));
         return problem(ProblemCode.DNS_ZONE_MISSING).with("domain", name).with("zones", there);
     }
 
     /** @param words the status, where there was an answer */
     static Problem unreachable(String server, String words) {
-        return Problem.blocking(ProblemCode.DNS_UNREACHABLE, Map.of("server", server)).detail(words).retry(Retry.SOON);
+        return Problem.blocking(ProblemCode.DNS_UNREACHABLE, Map.of("server", server))
+                .detail(words)
+                .retry(Retry.SOON);
     }
 
     static ProblemException failed(String server, Throwable thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLException) {
-                return new ProblemException(Problem.blocking(ProblemCode.DNS_TLS, Map.of("server", server)).detail(words(cause)), thrown);
+                return new ProblemException(
+                        Problem.blocking(ProblemCode.DNS_TLS, Map.of("server", server))
+                                .detail(words(cause)),
+                        thrown);
             }
         }
         return new ProblemException(unreachable(server, words(root(thrown))), thrown);

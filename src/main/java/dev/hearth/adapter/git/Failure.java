@@ -17,8 +17,13 @@ import org.eclipse.jgit.internal.JGitText;
 
 /** Says what went wrong with a server, from JGit's exceptions and the server's words. */
 record Failure(String url, Map<String, String> facts, boolean writing) {
-    /** What Git hosts say to a key that may not do it (GitHub, GitLab, Gitea, gitolite: "marked as read only", "not allowed to push"). */
-    private static final Pattern FORBIDDEN = Pattern.compile("(?i)read[- ]only|denied|not allowed|not permitted|forbidden|write access|\\b403\\b");
+    /**
+     * What Git hosts say to a key that may not do it (GitHub, GitLab, Gitea, gitolite: "marked as read only", "not
+     * allowed to push").
+     */
+    private static final Pattern FORBIDDEN =
+            Pattern.compile("(?i)read[- ]only|denied|not allowed|not permitted|forbidden|write access|\\b403\\b");
+
     private static final String REDIRECTED = JGitText.get().redirectsOff.replaceAll("\\(.*", "");
 
     ProblemException translate(Exception e) {

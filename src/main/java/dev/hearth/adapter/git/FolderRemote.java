@@ -29,7 +29,10 @@ import org.eclipse.jgit.revwalk.RevWalk;
 import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** A repository in a folder of the desktop, made when missing; its files are there to be read. Somebody's changes are never overwritten. */
+/**
+ * A repository in a folder of the desktop, made when missing; its files are there to be read. Somebody's changes are
+ * never overwritten.
+ */
 final class FolderRemote implements GitRemote {
     private static final String FIRST_BRANCH = "main";
     private final Path folder;
@@ -61,7 +64,8 @@ final class FolderRemote implements GitRemote {
     }
 
     @Override
-    public String commit(String branch, Map<String, String> put, List<String> remove, String message) throws ProblemException {
+    public String commit(String branch, Map<String, String> put, List<String> remove, String message)
+            throws ProblemException {
         return inside(repository -> {
             @Nullable ObjectId head = repository.resolve(Constants.R_HEADS + branch);
             Optional<ObjectId> made = new Trees(repository).commit(head, put, remove, message);
@@ -126,24 +130,38 @@ final class FolderRemote implements GitRemote {
         try (Repository repository = open()) {
             return talk.with(repository);
         } catch (IOException | GitAPIException | ConfigInvalidException | RuntimeException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.GIT_FOLDER, Map.of("path", folder.toString())).detail(String.valueOf(e.getMessage())), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.GIT_FOLDER, Map.of("path", folder.toString()))
+                            .detail(String.valueOf(e.getMessage())),
+                    e);
         }
     }
 
     private Repository open() throws IOException, GitAPIException, ConfigInvalidException {
         if (Files.exists(folder.resolve(Constants.HEAD)) && Files.exists(folder.resolve("objects"))) {
-            return new FileRepositoryBuilder().setGitDir(folder.toFile()).setBare().build();
+            return new FileRepositoryBuilder()
+                    .setGitDir(folder.toFile())
+                    .setBare()
+                    .build();
         }
         if (!Files.exists(folder.resolve(".git"))) {
             Files.createDirectories(folder);
-            Git.init().setDirectory(folder.toFile()).setInitialBranch(FIRST_BRANCH).call().close();
+            Git.init()
+                    .setDirectory(folder.toFile())
+                    .setInitialBranch(FIRST_BRANCH)
+                    .call()
+                    .close();
         }
-        Repository repository = new FileRepositoryBuilder().setWorkTree(folder.toFile()).build();
+        Repository repository =
+                new FileRepositoryBuilder().setWorkTree(folder.toFile()).build();
         disarm(repository.getConfig());
         return repository;
     }
 
-    /** In memory alone: a folder may come from somebody else, and the filters that it names are commands, run here for every file that is written. */
+    /**
+     * In memory alone: a folder may come from somebody else, and the filters that it names are commands, run here for
+     * every file that is written.
+     */
     private static void disarm(Config settings) throws ConfigInvalidException {
         drop("include", settings);
         // what came by an include goes only when the rest is read anew

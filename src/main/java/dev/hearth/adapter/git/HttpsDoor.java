@@ -16,7 +16,10 @@ import org.eclipse.jgit.transport.Transport;
 import org.eclipse.jgit.transport.TransportHttp;
 import org.eclipse.jgit.transport.UsernamePasswordCredentialsProvider;
 
-/** By user and token; the certificate must be of an authority that Argo CD trusts too: one that Java knows, or the one that the plan names for the host. */
+/**
+ * By user and token; the certificate must be of an authority that Argo CD trusts too: one that Java knows, or the one
+ * that the plan names for the host.
+ */
 final class HttpsDoor implements Door {
     private final GitTarget.Https target;
     private final SecretStore secrets;
@@ -29,7 +32,8 @@ final class HttpsDoor implements Door {
     @Override
     public void prepare(Transport transport) throws ProblemException {
         transport.setCredentialsProvider(new UsernamePasswordCredentialsProvider(target.user(), token().revealText()));
-        ((TransportHttp) transport).setHttpConnectionFactory(new TlsConnections(Objects.requireNonNullElse(target.ca(), "")));
+        ((TransportHttp) transport)
+                .setHttpConnectionFactory(new TlsConnections(Objects.requireNonNullElse(target.ca(), "")));
     }
 
     @Override
@@ -49,11 +53,18 @@ final class HttpsDoor implements Door {
 
     @Override
     public Map<String, String> facts() {
-        return Map.of("host", Objects.requireNonNullElse(URI.create(target.url()).getHost(), target.url()), "credential", target.user());
+        return Map.of(
+                "host",
+                Objects.requireNonNullElse(URI.create(target.url()).getHost(), target.url()),
+                "credential",
+                target.user());
     }
 
     private Secret token() throws ProblemException {
-        return secrets.find(SecretRef.gitToken()).filter(found -> !found.isEmpty())
-                .orElseThrow(() -> Problem.blocking(ProblemCode.GIT_TOKEN_MISSING, Map.of("url", target.url(), "user", target.user())).asException());
+        return secrets.find(SecretRef.gitToken())
+                .filter(found -> !found.isEmpty())
+                .orElseThrow(() -> Problem.blocking(
+                                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", target.url(), "user", target.user()))
+                        .asException());
     }
 }

@@ -31,8 +31,13 @@ public final class JGitRemotes implements GitRemotes {
         return switch (target) {
             case GitTarget.None() -> throw new IllegalArgumentException("no repository is wanted");
             case GitTarget.Folder(String path) -> new FolderRemote(Keys.path(path));
-            case GitTarget.Ssh ssh -> new ServerRemote(ssh.url(), new SshDoor(ssh, new Keys(ssh, folder, secrets, made), known), folder.resolve("repository.git"));
-            case GitTarget.Https https -> new ServerRemote(https.url(), new HttpsDoor(https, secrets), folder.resolve("repository.git"));
+            case GitTarget.Ssh ssh ->
+                new ServerRemote(
+                        ssh.url(),
+                        new SshDoor(ssh, new Keys(ssh, folder, secrets, made), known),
+                        folder.resolve("repository.git"));
+            case GitTarget.Https https ->
+                new ServerRemote(https.url(), new HttpsDoor(https, secrets), folder.resolve("repository.git"));
         };
     }
 }

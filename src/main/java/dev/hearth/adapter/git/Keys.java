@@ -23,7 +23,10 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
-/** The key that may write: the user's, or a deploy key of our own in the cluster's folder, found or made when it is first asked for. */
+/**
+ * The key that may write: the user's, or a deploy key of our own in the cluster's folder, found or made when it is
+ * first asked for.
+ */
 final class Keys {
     private static final String OWN = "deploy-key";
     private final GitTarget.Ssh target;
@@ -94,8 +97,10 @@ final class Keys {
 
     private void unlock(KeyPair pair) throws ProblemException, JSchException {
         Map<String, String> args = Map.of("path", path().toString());
-        Secret passphrase = secrets.find(SecretRef.gitKeyPassphrase()).filter(found -> !found.isEmpty())
-                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, args).asException());
+        Secret passphrase = secrets.find(SecretRef.gitKeyPassphrase())
+                .filter(found -> !found.isEmpty())
+                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, args)
+                        .asException());
         byte[] utf8 = passphrase.reveal();
         try {
             if (!pair.decrypt(utf8)) {
@@ -135,6 +140,9 @@ final class Keys {
     }
 
     private ProblemException unreadable(Exception e) {
-        return new ProblemException(Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, Map.of("path", path().toString())).detail(e.toString()), e);
+        return new ProblemException(
+                Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, Map.of("path", path().toString()))
+                        .detail(e.toString()),
+                e);
     }
 }

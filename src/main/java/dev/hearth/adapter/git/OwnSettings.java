@@ -9,8 +9,9 @@ import org.eclipse.jgit.util.SystemReader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JGit without the user's and the system's Git settings: an {@code insteadOf} or a signing key of theirs would make the same plan do
- * different things, and asking for the system's settings starts a {@code git}. What is written is on the disk before anything builds on it.
+ * JGit without the user's and the system's Git settings: an {@code insteadOf} or a signing key of theirs would make the
+ * same plan do different things, and asking for the system's settings starts a {@code git}. What is written is on the
+ * disk before anything builds on it.
  */
 final class OwnSettings extends SystemReader.Delegate {
     private OwnSettings(SystemReader reader) {
@@ -62,12 +63,15 @@ final class OwnSettings extends SystemReader.Delegate {
         }
 
         /**
-         * How exactly a disk keeps the times of files is measured by JGit for three seconds, and kept in the user's settings: here once in
-         * every process. Told the coarsest that there is (FAT's, JGit's own fallback), it only reads some small files once more.
+         * How exactly a disk keeps the times of files is measured by JGit for three seconds, and kept in the user's
+         * settings: here once in every process. Told the coarsest that there is (FAT's, JGit's own fallback), it only
+         * reads some small files once more.
          */
         @Override
-        public long getTimeUnit(String section, @Nullable String subsection, String name, long otherwise, TimeUnit unit) {
-            return section.equals("filesystem") ? unit.convert(FS.FileStoreAttributes.FALLBACK_TIMESTAMP_RESOLUTION)
+        public long getTimeUnit(
+                String section, @Nullable String subsection, String name, long otherwise, TimeUnit unit) {
+            return section.equals("filesystem")
+                    ? unit.convert(FS.FileStoreAttributes.FALLBACK_TIMESTAMP_RESOLUTION)
                     : super.getTimeUnit(section, subsection, name, otherwise, unit);
         }
     }

@@ -39,6 +39,7 @@ final class ServerRemote implements GitRemote {
     private static final int TIMEOUT_SECONDS = 30;
     /** What {@link Failure} makes of an exception that no server's word explains. */
     private static final Set<ProblemCode> SUSPECT = EnumSet.of(ProblemCode.GIT_UNREACHABLE, ProblemCode.GIT_FOLDER);
+
     private final String url;
     private final Door door;
     private final Path copy;
@@ -89,34 +90,47 @@ final class ServerRemote implements GitRemote {
     @Override
     public SortedMap<String, String> beginning() throws ProblemException, InterruptedException {
         SortedMap<String, ObjectId> refs = conversation(false, (repository, transport) -> refs(transport));
-        Optional<String> first = heads(refs).entrySet().stream().filter(head -> head.getValue().equals(ObjectId.toString(refs.get(Constants.HEAD))))
-                .map(Map.Entry::getKey).findFirst();
+        Optional<String> first = heads(refs).entrySet().stream()
+                .filter(head -> head.getValue().equals(ObjectId.toString(refs.get(Constants.HEAD))))
+                .map(Map.Entry::getKey)
+                .findFirst();
         return first.isPresent() ? files(first.get()) : new TreeMap<>();
     }
 
     @Override
-    public String commit(String branch, Map<String, String> put, List<String> remove, String message) throws ProblemException, InterruptedException {
+    public String commit(String branch, Map<String, String> put, List<String> remove, String message)
+            throws ProblemException, InterruptedException {
         return renewed(() -> push(branch, put, remove, message));
     }
 
-    private String push(String branch, Map<String, String> put, List<String> remove, String message) throws ProblemException, InterruptedException {
+    private String push(String branch, Map<String, String> put, List<String> remove, String message)
+            throws ProblemException, InterruptedException {
         SortedMap<String, ObjectId> refs = conversation(false, (repository, transport) -> {
             SortedMap<String, ObjectId> found = refs(transport);
             if (!found.isEmpty()) {
-                transport.fetch(NullProgressMonitor.INSTANCE, List.of(new RefSpec("+refs/heads/*:refs/remotes/origin/*")));
+                transport.fetch(
+                        NullProgressMonitor.INSTANCE, List.of(new RefSpec("+refs/heads/*:refs/remotes/origin/*")));
             }
             return found;
         });
         ObjectId head = refs.get(Constants.R_HEADS + branch);
         // a branch that is made begins where the repository's own begins, so that it can be merged
-        ObjectId parent = Optional.ofNullable(head).or(() -> Optional.ofNullable(refs.get(Constants.HEAD))).orElse(null);
+        ObjectId parent = Optional.ofNullable(head)
+                .or(() -> Optional.ofNullable(refs.get(Constants.HEAD)))
+                .orElse(null);
         return conversation(true, (repository, transport) -> {
             Optional<ObjectId> made = new Trees(repository).commit(parent, put, remove, message);
             if (made.isEmpty() && head != null) {
                 return head.name();
             }
             ObjectId wanted = made.or(() -> Optional.ofNullable(parent)).orElseThrow();
-            RemoteRefUpdate update = new RemoteRefUpdate(repository, (String) null, wanted, Constants.R_HEADS + branch, false, null,
+            RemoteRefUpdate update = new RemoteRefUpdate(
+                    repository,
+                    (String) null,
+                    wanted,
+                    Constants.R_HEADS + branch,
+                    false,
+                    null,
                     Optional.ofNullable(head).orElse(ObjectId.zeroId()));
             transport.push(NullProgressMonitor.INSTANCE, List.of(update));
             judge(update, branch);
@@ -127,10 +141,16 @@ final class ServerRemote implements GitRemote {
     private void judge(RemoteRefUpdate update, String branch) throws ProblemException {
         String words = update.getMessage() == null ? update.getStatus().name() : update.getMessage();
         switch (update.getStatus()) {
-            case OK, UP_TO_DATE -> { }
+            case OK, UP_TO_DATE -> {}
             case REJECTED_NONFASTFORWARD, REJECTED_REMOTE_CHANGED ->
-                throw Problem.blocking(ProblemCode.GIT_MOVED, Map.of("url", url, "branch", branch)).detail(words).retry(Retry.SOON).asException();
-            default -> throw Problem.blocking(ProblemCode.GIT_READ_ONLY, Map.of("url", url, "branch", branch)).detail(words).asException();
+                throw Problem.blocking(ProblemCode.GIT_MOVED, Map.of("url", url, "branch", branch))
+                        .detail(words)
+                        .retry(Retry.SOON)
+                        .asException();
+            default ->
+                throw Problem.blocking(ProblemCode.GIT_READ_ONLY, Map.of("url", url, "branch", branch))
+                        .detail(words)
+                        .asException();
         }
     }
 
@@ -183,7 +203,9 @@ final class ServerRemote implements GitRemote {
     }
 
     private static void fetch(Transport transport, String branch) throws IOException {
-        transport.fetch(NullProgressMonitor.INSTANCE, List.of(new RefSpec("+refs/heads/" + branch + ":refs/remotes/origin/" + branch)));
+        transport.fetch(
+                NullProgressMonitor.INSTANCE,
+                List.of(new RefSpec("+refs/heads/" + branch + ":refs/remotes/origin/" + branch)));
     }
 
     @FunctionalInterface
@@ -214,12 +236,17 @@ final class ServerRemote implements GitRemote {
         try {
             FileUtils.delete(copy.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING | FileUtils.RETRY);
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", copy.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", copy.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
-    private synchronized <T> T conversation(boolean writing, Talk<T> talk) throws ProblemException, InterruptedException {
-        try (Repository repository = open(); Transport transport = Transport.open(repository, new URIish(url))) {
+    private synchronized <T> T conversation(boolean writing, Talk<T> talk)
+            throws ProblemException, InterruptedException {
+        try (Repository repository = open();
+                Transport transport = Transport.open(repository, new URIish(url))) {
             transport.setTimeout(TIMEOUT_SECONDS);
             door.prepare(transport);
             return talk.with(repository, transport);
@@ -238,7 +265,8 @@ final class ServerRemote implements GitRemote {
         if (!made) {
             forget();
         }
-        Repository repository = new FileRepositoryBuilder().setGitDir(copy.toFile()).setBare().build();
+        Repository repository =
+                new FileRepositoryBuilder().setGitDir(copy.toFile()).setBare().build();
         if (!made) {
             Files.createDirectories(copy);
             repository.create(true);

@@ -44,7 +44,8 @@ final class SshSessions extends SshSessionFactory {
     }
 
     @Override
-    public RemoteSession getSession(URIish uri, @Nullable CredentialsProvider credentials, FS fs, int timeoutMillis) throws TransportException {
+    public RemoteSession getSession(URIish uri, @Nullable CredentialsProvider credentials, FS fs, int timeoutMillis)
+            throws TransportException {
         HostKeyCheck check = new HostKeyCheck(pinned, false);
         try {
             JSch jsch = new JSch();
@@ -80,17 +81,38 @@ final class SshSessions extends SshSessionFactory {
         }
         String words = Objects.requireNonNullElse(e.getMessage(), "");
         if (words.startsWith("Auth ")) {
-            return Problem.blocking(ProblemCode.GIT_REFUSED, Map.of("host", target.host(), "url", target.url(), "credential",
-                    target.key() == null ? "deploy-key" : target.key())).detail(words);
+            return Problem.blocking(
+                            ProblemCode.GIT_REFUSED,
+                            Map.of(
+                                    "host",
+                                    target.host(),
+                                    "url",
+                                    target.url(),
+                                    "credential",
+                                    target.key() == null ? "deploy-key" : target.key()))
+                    .detail(words);
         }
-        return Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of("host", target.host())).detail(words).retry(Retry.SOON);
+        return Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of("host", target.host()))
+                .detail(words)
+                .retry(Retry.SOON);
     }
 
     private Problem hostKey(String shown) {
         return pinned.isEmpty()
-                ? Problem.blocking(ProblemCode.GIT_HOST_KEY_UNKNOWN, Map.of("host", target.host(), "fingerprint", shown))
-                : Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED, Map.of("host", target.host(), "found", shown,
-                        "pinned", pinned.stream().map(PublicKey::fingerprint).collect(Collectors.joining(", ")))).retry(Retry.NEVER);
+                ? Problem.blocking(
+                        ProblemCode.GIT_HOST_KEY_UNKNOWN, Map.of("host", target.host(), "fingerprint", shown))
+                : Problem.blocking(
+                                ProblemCode.GIT_HOST_KEY_CHANGED,
+                                Map.of(
+                                        "host",
+                                        target.host(),
+                                        "found",
+                                        shown,
+                                        "pinned",
+                                        pinned.stream()
+                                                .map(PublicKey::fingerprint)
+                                                .collect(Collectors.joining(", "))))
+                        .retry(Retry.NEVER);
     }
 
     private record Conversation(Session session) implements RemoteSession {

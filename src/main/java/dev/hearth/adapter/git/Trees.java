@@ -30,11 +30,13 @@ record Trees(Repository repository) {
 
     SortedMap<String, String> files(ObjectId commit) throws IOException {
         SortedMap<String, String> files = new TreeMap<>();
-        try (RevWalk walk = new RevWalk(repository); TreeWalk tree = new TreeWalk(repository)) {
+        try (RevWalk walk = new RevWalk(repository);
+                TreeWalk tree = new TreeWalk(repository)) {
             tree.addTree(walk.parseCommit(commit).getTree());
             tree.setRecursive(true);
             while (tree.next()) {
-                if (FileMode.REGULAR_FILE.equals(tree.getRawMode(0)) || FileMode.EXECUTABLE_FILE.equals(tree.getRawMode(0))) {
+                if (FileMode.REGULAR_FILE.equals(tree.getRawMode(0))
+                        || FileMode.EXECUTABLE_FILE.equals(tree.getRawMode(0))) {
                     files.put(tree.getPathString(), text(tree.getObjectReader(), tree.getObjectId(0)));
                 }
             }
@@ -43,12 +45,16 @@ record Trees(Repository repository) {
     }
 
     private static String text(ObjectReader reader, ObjectId file) throws IOException {
-        return reader.getObjectSize(file, Constants.OBJ_BLOB) > LONGEST ? "" : new String(reader.open(file).getCachedBytes(), StandardCharsets.UTF_8);
+        return reader.getObjectSize(file, Constants.OBJ_BLOB) > LONGEST
+                ? ""
+                : new String(reader.open(file).getCachedBytes(), StandardCharsets.UTF_8);
     }
 
     /** @return the new commit; empty when it would hold what the parent holds */
-    Optional<ObjectId> commit(@Nullable ObjectId parent, Map<String, String> put, List<String> remove, String message) throws IOException {
-        try (ObjectInserter inserter = repository.newObjectInserter(); RevWalk walk = new RevWalk(repository)) {
+    Optional<ObjectId> commit(@Nullable ObjectId parent, Map<String, String> put, List<String> remove, String message)
+            throws IOException {
+        try (ObjectInserter inserter = repository.newObjectInserter();
+                RevWalk walk = new RevWalk(repository)) {
             ObjectId tree = tree(parent, put, remove, inserter, walk);
             if (parent != null && walk.parseCommit(parent).getTree().equals(tree)) {
                 return Optional.empty();
@@ -68,7 +74,13 @@ record Trees(Repository repository) {
         }
     }
 
-    private ObjectId tree(@Nullable ObjectId parent, Map<String, String> put, List<String> remove, ObjectInserter inserter, RevWalk walk) throws IOException {
+    private ObjectId tree(
+            @Nullable ObjectId parent,
+            Map<String, String> put,
+            List<String> remove,
+            ObjectInserter inserter,
+            RevWalk walk)
+            throws IOException {
         DirCache index = DirCache.newInCore();
         DirCacheBuilder builder = index.builder();
         if (parent != null) {
@@ -84,7 +96,10 @@ record Trees(Repository repository) {
             }
         }
         for (Map.Entry<String, String> file : put.entrySet()) {
-            builder.add(entry(file.getKey(), FileMode.REGULAR_FILE, inserter.insert(Constants.OBJ_BLOB, file.getValue().getBytes(StandardCharsets.UTF_8))));
+            builder.add(entry(
+                    file.getKey(),
+                    FileMode.REGULAR_FILE,
+                    inserter.insert(Constants.OBJ_BLOB, file.getValue().getBytes(StandardCharsets.UTF_8))));
         }
         builder.finish();
         return index.writeTree(inserter);

@@ -26,11 +26,18 @@ final class Entry {
     static Map<SecretRef, Secret> read(String content) throws ProblemException {
         Map<SecretRef, Secret> secrets = new HashMap<>();
         try {
-            new ObjectMapper().readTree(content).properties().forEach(each -> secrets.put(new SecretRef(each.getKey()), Secret.of(each.getValue().asText())));
+            new ObjectMapper()
+                    .readTree(content)
+                    .properties()
+                    .forEach(each -> secrets.put(
+                            new SecretRef(each.getKey()),
+                            Secret.of(each.getValue().asText())));
             return secrets;
         } catch (JsonProcessingException | IllegalArgumentException e) {
             // Not as a cause: it quotes what it cannot read.
-            throw Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of()).detail("an entry that Hearth did not write").asException();
+            throw Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of())
+                    .detail("an entry that Hearth did not write")
+                    .asException();
         }
     }
 }

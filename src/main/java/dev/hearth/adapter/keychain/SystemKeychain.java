@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One entry a cluster: a JSON object of names and values, as the file for {@code --secrets} has them. The cluster's folder has the entry's
- * name in the file {@code keychain}, so that nobody is asked to unlock a keychain that holds nothing, and a new name takes the entry along.
+ * One entry a cluster: a JSON object of names and values, as the file for {@code --secrets} has them. The cluster's
+ * folder has the entry's name in the file {@code keychain}, so that nobody is asked to unlock a keychain that holds
+ * nothing, and a new name takes the entry along.
  */
 public final class SystemKeychain implements Keychain {
     private static final String MARK = "keychain";
@@ -49,7 +50,8 @@ public final class SystemKeychain implements Keychain {
     @Override
     public void keep(String cluster, Map<SecretRef, Secret> secrets) throws ProblemException, InterruptedException {
         Optional<String> known = account(cluster);
-        String account = known.orElseGet(() -> cluster.strip() + "-" + UUID.randomUUID().toString().substring(0, 8));
+        String account = known.orElseGet(
+                () -> cluster.strip() + "-" + UUID.randomUUID().toString().substring(0, 8));
         vault.set(account, Entry.of(secrets));
         if (known.isEmpty()) {
             Path mark = mark(cluster);
@@ -90,6 +92,9 @@ public final class SystemKeychain implements Keychain {
     }
 
     private static ProblemException unwritable(Path path, IOException cause) {
-        return new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString())).detail(cause.toString()), cause);
+        return new ProblemException(
+                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
+                        .detail(cause.toString()),
+                cause);
     }
 }

@@ -14,7 +14,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The keychain that java-keyring finds. A connection each time: it is asked once in a while, and a session may end meanwhile. */
+/**
+ * The keychain that java-keyring finds. A connection each time: it is asked once in a while, and a session may end
+ * meanwhile.
+ */
 final class SystemVault implements Vault {
     private static final String SERVICE = "Hearth";
     /** The user may have to find a password first. */
@@ -66,8 +69,11 @@ final class SystemVault implements Vault {
         } catch (ExecutionException e) {
             // Never as a cause: nobody knows what a library puts into its messages.
             String kind = String.valueOf(e.getCause()).split(":", 2)[0];
-            throw (e.getCause() instanceof BackendNotSupportedException ? Problem.warning(ProblemCode.KEYCHAIN_MISSING, Map.of()).detail(kind)
-                    : silent(kind)).asException();
+            throw (e.getCause() instanceof BackendNotSupportedException
+                            ? Problem.warning(ProblemCode.KEYCHAIN_MISSING, Map.of())
+                                    .detail(kind)
+                            : silent(kind))
+                    .asException();
         } catch (TimeoutException e) {
             throw silent("no answer in " + PATIENCE.toSeconds() + " s").asException();
         } finally {

@@ -17,8 +17,8 @@ import org.freedesktop.secret.Static;
 import org.freedesktop.secret.errors.NoSuchObject;
 
 /**
- * Has the user unlock a locked Secret Service, once, before java-keyring is let at it: that one would ask three times, and from its second
- * connection on hears no answer and waits for two minutes each time.
+ * Has the user unlock a locked Secret Service, once, before java-keyring is let at it: that one would ask three times,
+ * and from its second connection on hears no answer and waits for two minutes each time.
  */
 final class Unlocking {
     private static final String NO_PROMPT = "/";
@@ -27,7 +27,8 @@ final class Unlocking {
 
     /** @return whether it may be asked; also when there is no such service, which java-keyring finds out by itself */
     static boolean done(Duration patience) throws InterruptedException {
-        try (DBusConnection bus = DBusConnectionBuilder.forSessionBus().withShared(false).build()) {
+        try (DBusConnection bus =
+                DBusConnectionBuilder.forSessionBus().withShared(false).build()) {
             Service service = new Service(bus);
             ObjectPath path = new ObjectPath("", Static.ObjectPaths.DEFAULT_COLLECTION);
             Collection collection = new Collection(path, service);

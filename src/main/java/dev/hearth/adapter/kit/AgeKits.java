@@ -36,6 +36,7 @@ import java.util.zip.ZipOutputStream;
 public final class AgeKits implements RecoveryKits {
     /** The version line of age's format, and its stanza for a passphrase. */
     private static final String BEGIN = "age-encryption.org/v1\n-> scrypt ";
+
     private static final int LARGEST = 16 << 20;
     private final Path home;
     private final int work;
@@ -62,7 +63,8 @@ public final class AgeKits implements RecoveryKits {
             return Optional.empty();
         }
         try {
-            return Optional.of(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(place(file)))));
+            return Optional.of(HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(place(file)))));
         } catch (IOException | NoSuchAlgorithmException e) {
             throw unreadable(file, e);
         }
@@ -73,7 +75,9 @@ public final class AgeKits implements RecoveryKits {
         try {
             ByteArrayOutputStream encrypted = new ByteArrayOutputStream();
             try (WritableByteChannel age = new StandardEncryptingChannelFactory()
-                    .newEncryptingChannel(Channels.newChannel(encrypted), List.of(new Passphrase(passphrase, work, Passphrase::derived)));
+                            .newEncryptingChannel(
+                                    Channels.newChannel(encrypted),
+                                    List.of(new Passphrase(passphrase, work, Passphrase::derived)));
                     ZipOutputStream zip = new ZipOutputStream(Channels.newOutputStream(age))) {
                 for (Map.Entry<String, Secret> each : new TreeMap<>(files).entrySet()) {
                     ZipEntry entry = new ZipEntry(each.getKey());
@@ -86,9 +90,13 @@ public final class AgeKits implements RecoveryKits {
             }
             // A folder that is not there may be a stick that is not plugged in: this fails then, and makes none.
             Path folder = place(file).toAbsolutePath().resolveSibling(".").toRealPath();
-            AtomicFile.replace(folder.resolve(place(file).getFileName()), encrypted.toByteArray(), AtomicFile::ownerOnly);
+            AtomicFile.replace(
+                    folder.resolve(place(file).getFileName()), encrypted.toByteArray(), AtomicFile::ownerOnly);
         } catch (IOException | GeneralSecurityException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
@@ -99,23 +107,31 @@ public final class AgeKits implements RecoveryKits {
         }
         try (InputStream in = Files.newInputStream(place(file));
                 ReadableByteChannel age = new StandardDecryptingChannelFactory()
-                        .newDecryptingChannel(Channels.newChannel(in), List.of(new Passphrase(passphrase, work, opening::key)));
+                        .newDecryptingChannel(
+                                Channels.newChannel(in), List.of(new Passphrase(passphrase, work, opening::key)));
                 ZipInputStream zip = new ZipInputStream(Channels.newInputStream(age))) {
             Map<String, Secret> files = new TreeMap<>();
             Instant made = Instant.EPOCH;
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 files.put(entry.getName(), Secret.of(zip.readNBytes(LARGEST)));
-                made = entry.getLastModifiedTime() == null ? made : entry.getLastModifiedTime().toInstant();
+                made = entry.getLastModifiedTime() == null
+                        ? made
+                        : entry.getLastModifiedTime().toInstant();
             }
             if (files.isEmpty()) {
                 throw new IOException("nothing in it");
             }
             return Optional.of(new Opened(files, made));
         } catch (Passphrase.WrongException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString())), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString())), e);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw begun(file) ? new ProblemException(Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", file.toString())).detail(e.toString()),
-                    e) : unreadable(file, e);
+            throw begun(file)
+                    ? new ProblemException(
+                            Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", file.toString()))
+                                    .detail(e.toString()),
+                            e)
+                    : unreadable(file, e);
         }
     }
 
@@ -129,7 +145,10 @@ public final class AgeKits implements RecoveryKits {
     }
 
     private static ProblemException unreadable(Path file, Exception e) {
-        return new ProblemException(Problem.blocking(ProblemCode.KIT_UNREADABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+        return new ProblemException(
+                Problem.blocking(ProblemCode.KIT_UNREADABLE, Map.of("path", file.toString()))
+                        .detail(e.toString()),
+                e);
     }
 
     private Path place(Path file) {

@@ -21,8 +21,8 @@ import java.util.List;
 import javax.crypto.AEADBadTagException;
 
 /**
- * age's recipient of the type scrypt (age-encryption.org/v1, "The scrypt recipient type"): the file's key, wrapped with a key that
- * scrypt derives from the passphrase.
+ * age's recipient of the type scrypt (age-encryption.org/v1, "The scrypt recipient type"): the file's key, wrapped with
+ * a key that scrypt derives from the passphrase.
  */
 final class Passphrase implements RecipientStanzaWriter, RecipientStanzaReader {
     private static final String TYPE = "scrypt";
@@ -31,6 +31,7 @@ final class Passphrase implements RecipientStanzaWriter, RecipientStanzaReader {
     static final int WORK = 18;
     /** The most that is accepted: a foreign file must not take all memory. */
     private static final int MOST_WORK = 20;
+
     private static final int SALT_BYTES = 16;
     private static final int KEY_BYTES = 32;
     private static final int BLOCK = 8;
@@ -59,7 +60,8 @@ final class Passphrase implements RecipientStanzaWriter, RecipientStanzaReader {
     public Iterable<RecipientStanza> getRecipientStanzas(FileKey fileKey) throws GeneralSecurityException {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
-        EncryptedFileKey wrapped = new FileKeyEncryptorFactory().newFileKeyEncryptor().getEncryptedFileKey(fileKey, key(salt, work));
+        EncryptedFileKey wrapped =
+                new FileKeyEncryptorFactory().newFileKeyEncryptor().getEncryptedFileKey(fileKey, key(salt, work));
         String text = new String(CanonicalBase64.getEncoder().encode(salt), StandardCharsets.US_ASCII);
         return List.of(new Stanza(List.of(text, String.valueOf(work)), wrapped.getEncoded()));
     }
@@ -69,7 +71,9 @@ final class Passphrase implements RecipientStanzaWriter, RecipientStanzaReader {
         Iterator<RecipientStanza> all = stanzas.iterator();
         RecipientStanza stanza = all.hasNext() ? all.next() : new Stanza(List.of(), new byte[0]);
         // The specification: with a passphrase there is no other recipient, or a recipient could have made the file.
-        if (all.hasNext() || !stanza.getType().equals(TYPE) || stanza.getArguments().size() != 2) {
+        if (all.hasNext()
+                || !stanza.getType().equals(TYPE)
+                || stanza.getArguments().size() != 2) {
             throw new GeneralSecurityException("not one passphrase alone");
         }
         byte[] salt = salt(stanza.getArguments().getFirst());
@@ -78,7 +82,9 @@ final class Passphrase implements RecipientStanzaWriter, RecipientStanzaReader {
             throw new GeneralSecurityException("a wrapped key of " + stanza.getBody().length + " bytes");
         }
         try {
-            return new FileKeyDecryptorFactory().newFileKeyDecryptor().getFileKey(new EncryptedFileKey(stanza.getBody()), key(salt, asked));
+            return new FileKeyDecryptorFactory()
+                    .newFileKeyDecryptor()
+                    .getFileKey(new EncryptedFileKey(stanza.getBody()), key(salt, asked));
         } catch (AEADBadTagException e) {
             throw new WrongException();
         }
@@ -112,7 +118,8 @@ final class Passphrase implements RecipientStanzaWriter, RecipientStanzaReader {
         System.arraycopy(salt, 0, salted, LABEL.length, salt.length);
         byte[] plain = passphrase.reveal();
         try {
-            return ScryptFunction.getInstance(1 << logarithm, BLOCK, 1, KEY_BYTES).scrypt(plain, salted, KEY_BYTES);
+            return ScryptFunction.getInstance(1 << logarithm, BLOCK, 1, KEY_BYTES)
+                    .scrypt(plain, salted, KEY_BYTES);
         } finally {
             Arrays.fill(plain, (byte) 0);
         }

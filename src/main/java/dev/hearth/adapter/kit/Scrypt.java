@@ -7,8 +7,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The key that was derived last. Deriving one is slow by intention, and a run opens the same kit several times; a file that was
- * written anew has another salt.
+ * The key that was derived last. Deriving one is slow by intention, and a run opens the same kit several times; a file
+ * that was written anew has another salt.
  */
 final class Scrypt {
     private final Derivation derivation;

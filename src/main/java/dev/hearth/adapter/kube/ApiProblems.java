@@ -27,14 +27,19 @@ import java.util.stream.Stream;
  * What an API server's refusal, or a connection's end, means. The object is what was asked for.
  *
  * @param server its address, as people know it
- * @param limit of a whole call: the client's own ends when an answer begins, and one that stops half way would be waited for without end
+ * @param limit of a whole call: the client's own ends when an answer begins, and one that stops half way would be
+ *     waited for without end
  */
 record ApiProblems(String server, Duration limit) {
     /** kube-apiserver's words for a field of somebody else (apimachinery, managedfields/internal/conflict.go). */
     private static final Pattern OWNER = Pattern.compile("conflict with \"([^\"]+)\"");
 
-    /** What it says of a kind that it reads from etcd for the first time: nothing was done, and seconds later it answers (KEP-4568). */
+    /**
+     * What it says of a kind that it reads from etcd for the first time: nothing was done, and seconds later it answers
+     * (KEP-4568).
+     */
     private static final String BEGINS = "storage is (re)initializing";
+
     private static final long PAUSE_MILLIS = 250;
     private static final int LOOKS = 40;
 
@@ -92,8 +97,12 @@ record ApiProblems(String server, Duration limit) {
 
     /** The same for what was caught somewhere else than around a call. */
     Problem of(Throwable thrown, String object) {
-        return causes(thrown).filter(KubernetesClientException.class::isInstance).map(KubernetesClientException.class::cast).findFirst()
-                .map(found -> of(found, object)).orElseGet(() -> unreachable(name(thrown)));
+        return causes(thrown)
+                .filter(KubernetesClientException.class::isInstance)
+                .map(KubernetesClientException.class::cast)
+                .findFirst()
+                .map(found -> of(found, object))
+                .orElseGet(() -> unreachable(name(thrown)));
     }
 
     private Problem of(KubernetesClientException e, String object) {
@@ -103,7 +112,9 @@ record ApiProblems(String server, Duration limit) {
         }
         String words = words(e);
         if (words.contains("failed calling webhook")) {
-            return Problem.blocking(ProblemCode.WEBHOOK_SILENT, Map.of("address", server, "object", object)).detail(words).retry(Retry.SOON);
+            return Problem.blocking(ProblemCode.WEBHOOK_SILENT, Map.of("address", server, "object", object))
+                    .detail(words)
+                    .retry(Retry.SOON);
         }
         if (code >= 500 || code == 429 || code == 408) {
             return unreachable(code + " " + words);
@@ -111,40 +122,61 @@ record ApiProblems(String server, Duration limit) {
         if (code == 409) {
             return conflict(e, object, words);
         }
-        ProblemCode meaning = (code == 401 || code == 403) && !denied(e) ? ProblemCode.API_FORBIDDEN : ProblemCode.API_REJECTED;
-        return Problem.blocking(meaning, Map.of("address", server, "object", object)).detail(code + " " + words);
+        ProblemCode meaning =
+                (code == 401 || code == 403) && !denied(e) ? ProblemCode.API_FORBIDDEN : ProblemCode.API_REJECTED;
+        return Problem.blocking(meaning, Map.of("address", server, "object", object))
+                .detail(code + " " + words);
     }
 
     private Problem withoutAnswer(KubernetesClientException e, String object) {
-        Optional<Throwable> certificate = causes(e).filter(CertificateException.class::isInstance).reduce((first, last) -> last);
+        Optional<Throwable> certificate =
+                causes(e).filter(CertificateException.class::isInstance).reduce((first, last) -> last);
         if (certificate.isPresent()) {
             // A slow clock gets to the second in which the cluster began.
             boolean early = certificate.get() instanceof CertificateNotYetValidException;
             boolean time = early || certificate.get() instanceof CertificateExpiredException;
-            return Problem.blocking(time ? ProblemCode.API_CERTIFICATE_TIME : ProblemCode.API_CERTIFICATE, Map.of("address", server))
-                    .detail(name(certificate.get())).retry(early ? Retry.SOON : Retry.AFTER_FIX);
+            return Problem.blocking(
+                            time ? ProblemCode.API_CERTIFICATE_TIME : ProblemCode.API_CERTIFICATE,
+                            Map.of("address", server))
+                    .detail(name(certificate.get()))
+                    .retry(early ? Retry.SOON : Retry.AFTER_FIX);
         }
         if (causes(e).anyMatch(JsonProcessingException.class::isInstance)) {
             return notKubernetes("no JSON");
         }
         if (causes(e).noneMatch(IOException.class::isInstance)) {
             // the client itself: no such kind
-            return Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", server, "object", object)).detail(words(e));
+            return Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", server, "object", object))
+                    .detail(words(e));
         }
-        Throwable first = causes(e).filter(IOException.class::isInstance).reduce((a, b) -> b).orElse(e);
+        Throwable first = causes(e)
+                .filter(IOException.class::isInstance)
+                .reduce((a, b) -> b)
+                .orElse(e);
         return unreachable(name(first));
     }
 
     private Problem unreachable(String words) {
-        return Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", server)).detail(words).retry(Retry.SOON);
+        return Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", server))
+                .detail(words)
+                .retry(Retry.SOON);
     }
 
     private static Problem conflict(KubernetesClientException e, String object, String words) {
-        String owners = Optional.ofNullable(e.getStatus()).map(Status::getDetails).map(StatusDetails::getCauses).stream().flatMap(java.util.List::stream)
-                .map(StatusCause::getMessage).map(OWNER::matcher).filter(Matcher::find).map(match -> match.group(1)).distinct().sorted()
+        String owners =
+                Optional.ofNullable(e.getStatus()).map(Status::getDetails).map(StatusDetails::getCauses).stream()
+                        .flatMap(java.util.List::stream)
+                        .map(StatusCause::getMessage)
+                        .map(OWNER::matcher)
+                        .filter(Matcher::find)
+                        .map(match -> match.group(1))
+                        .distinct()
+                        .sorted()
                         .collect(Collectors.joining(", "));
         // no owner: somebody changed it between our reading and our writing
-        return Problem.blocking(ProblemCode.API_CONFLICT, Map.of("object", object, "owner", owners)).detail(words).retry(owners.isEmpty() ? Retry.SOON : Retry.AFTER_FIX);
+        return Problem.blocking(ProblemCode.API_CONFLICT, Map.of("object", object, "owner", owners))
+                .detail(words)
+                .retry(owners.isEmpty() ? Retry.SOON : Retry.AFTER_FIX);
     }
 
     /** Whether a webhook was asked and said no, which comes as 403 and has nothing to do with rights. */
@@ -153,11 +185,15 @@ record ApiProblems(String server, Duration limit) {
     }
 
     static String words(KubernetesClientException e) {
-        return Optional.ofNullable(e.getStatus()).map(Status::getMessage).orElseGet(() -> String.valueOf(e.getMessage()));
+        return Optional.ofNullable(e.getStatus())
+                .map(Status::getMessage)
+                .orElseGet(() -> String.valueOf(e.getMessage()));
     }
 
     private static String name(Throwable e) {
-        return e.getMessage() == null ? e.getClass().getSimpleName() : e.getClass().getSimpleName() + ": " + e.getMessage();
+        return e.getMessage() == null
+                ? e.getClass().getSimpleName()
+                : e.getClass().getSimpleName() + ": " + e.getMessage();
     }
 
     private static Stream<Throwable> causes(Throwable e) {

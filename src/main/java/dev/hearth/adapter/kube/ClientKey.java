@@ -23,8 +23,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client certificate of a kubeconfig and its key, as TLS asks for them. Without a key store: that would encrypt the key and decrypt it
- * again, which takes longer than all else before the first request.
+ * The client certificate of a kubeconfig and its key, as TLS asks for them. Without a key store: that would encrypt the
+ * key and decrypt it again, which takes longer than all else before the first request.
  */
 final class ClientKey extends X509ExtendedKeyManager {
     private static final String NAME = "client";
@@ -43,7 +43,9 @@ final class ClientKey extends X509ExtendedKeyManager {
 
     /** Both as PEM. */
     static ClientKey of(byte[] certificates, byte[] key) throws GeneralSecurityException {
-        X509Certificate[] chain = CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(certificates)).toArray(X509Certificate[]::new);
+        X509Certificate[] chain = CertificateFactory.getInstance("X.509")
+                .generateCertificates(new ByteArrayInputStream(certificates))
+                .toArray(X509Certificate[]::new);
         Matcher pem = PEM.matcher(new String(key, StandardCharsets.US_ASCII));
         if (chain.length == 0 || !pem.find()) {
             throw new InvalidKeyException("no certificate or no key");
@@ -51,12 +53,13 @@ final class ClientKey extends X509ExtendedKeyManager {
         PublicKey own = chain[0].getPublicKey();
         byte[] content = Base64.getMimeDecoder().decode(pem.group(2));
         byte[] whole = pem.group(1).isEmpty() ? content : named(content, own.getEncoded());
-        return new ClientKey(KeyFactory.getInstance(own.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(whole)), chain);
+        return new ClientKey(
+                KeyFactory.getInstance(own.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(whole)), chain);
     }
 
     /**
-     * k3s writes keys without the name of their algorithm (RFC 5915); PKCS #8 has it first (RFC 5208), just as the public key has (RFC 5280,
-     * 4.1.2.7).
+     * k3s writes keys without the name of their algorithm (RFC 5915); PKCS #8 has it first (RFC 5208), just as the
+     * public key has (RFC 5280, 4.1.2.7).
      */
     private static byte[] named(byte[] key, byte[] publicKey) {
         int name = content(publicKey, 0);
@@ -102,7 +105,8 @@ final class ClientKey extends X509ExtendedKeyManager {
     }
 
     @Override
-    public @Nullable String chooseEngineClientAlias(String[] types, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
+    public @Nullable String chooseEngineClientAlias(
+            String[] types, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
         return alias(types);
     }
 

@@ -29,13 +29,23 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
-/** One API server. A call that gets no answer ends after the patience and is not repeated: that is the engine's business. */
+/**
+ * One API server. A call that gets no answer ends after the patience and is not repeated: that is the engine's
+ * business.
+ */
 final class Fabric8Api implements ClusterApi {
     private static final int CONNECT_MILLIS = 3_000;
-    /** A call may ask several times, and sixteen large definitions that come at once keep a slow machine busy for a while. */
+    /**
+     * A call may ask several times, and sixteen large definitions that come at once keep a slow machine busy for a
+     * while.
+     */
     private static final int WHOLE = 8;
-    /** Dry runs and applies at the same time, of all steps together: the API server does not hold back an administrator's by itself. */
+    /**
+     * Dry runs and applies at the same time, of all steps together: the API server does not hold back an
+     * administrator's by itself.
+     */
     static final int AT_A_TIME = 16;
+
     private final KubernetesClient client;
     private final ApiProblems problems;
     private final ServerSideApply applies;
@@ -48,20 +58,31 @@ final class Fabric8Api implements ClusterApi {
         this.problems = problems;
     }
 
-    /** Not searched for classes of all kinds there are: calls name theirs, and a watch tells by a Status that its version is forgotten. */
+    /**
+     * Not searched for classes of all kinds there are: calls name theirs, and a watch tells by a Status that its
+     * version is forgotten.
+     */
     private static KubernetesSerialization kinds() {
         KubernetesSerialization kinds = new KubernetesSerialization(new ObjectMapper(), false);
         kinds.registerKubernetesResource(Status.class);
         return kinds;
     }
 
-    static Fabric8Api open(String url, KubeconfigFile kubeconfig, Duration patience, KnownSums known) throws ProblemException {
+    static Fabric8Api open(String url, KubeconfigFile kubeconfig, Duration patience, KnownSums known)
+            throws ProblemException {
         PinnedTls tls = PinnedTls.of(kubeconfig);
         // Config.empty: nothing of the desktop's environment, kubeconfig or proxies
-        Config config = new ConfigBuilder(Config.empty()).withMasterUrl(url).withConnectionTimeout(CONNECT_MILLIS).withRequestTimeout((int) patience.toMillis())
-                .withRequestRetryBackoffLimit(0).build();
-        KubernetesClient client = new KubernetesClientBuilder().withConfig(config).withKubernetesSerialization(kinds())
-                .withHttpClientFactory(new PinnedClients(tls)).build();
+        Config config = new ConfigBuilder(Config.empty())
+                .withMasterUrl(url)
+                .withConnectionTimeout(CONNECT_MILLIS)
+                .withRequestTimeout((int) patience.toMillis())
+                .withRequestRetryBackoffLimit(0)
+                .build();
+        KubernetesClient client = new KubernetesClientBuilder()
+                .withConfig(config)
+                .withKubernetesSerialization(kinds())
+                .withHttpClientFactory(new PinnedClients(tls))
+                .build();
         return new Fabric8Api(client, new ApiProblems(URI.create(url).getHost(), patience.multipliedBy(WHOLE)), known);
     }
 
@@ -69,7 +90,8 @@ final class Fabric8Api implements ClusterApi {
     public String version() throws ProblemException, InterruptedException {
         String ready = problems.translated("/readyz", () -> client.raw("/readyz"));
         if (!"ok".equals(ready)) {
-            throw problems.notKubernetes("/readyz " + (ready == null ? 404 : 200)).asException();
+            throw problems.notKubernetes("/readyz " + (ready == null ? 404 : 200))
+                    .asException();
         }
         VersionInfo version = problems.translated("/version", client::getKubernetesVersion);
         return version.getGitVersion();
@@ -77,7 +99,11 @@ final class Fabric8Api implements ClusterApi {
 
     @Override
     public List<NodeStatus> nodes() throws ProblemException, InterruptedException {
-        return problems.translated("nodes", () -> client.nodes().list().getItems().stream().map(Statuses::node).toList());
+        return problems.translated(
+                "nodes",
+                () -> client.nodes().list().getItems().stream()
+                        .map(Statuses::node)
+                        .toList());
     }
 
     @Override
@@ -90,13 +116,18 @@ final class Fabric8Api implements ClusterApi {
     }
 
     @Override
-    public Optional<RolloutStatus> daemonSet(String namespace, String name) throws ProblemException, InterruptedException {
-        return objects().get(new ObjectRef("apps/v1", "DaemonSet", namespace, name)).map(LiveObject::rollout);
+    public Optional<RolloutStatus> daemonSet(String namespace, String name)
+            throws ProblemException, InterruptedException {
+        return objects()
+                .get(new ObjectRef("apps/v1", "DaemonSet", namespace, name))
+                .map(LiveObject::rollout);
     }
 
     @Override
     public Optional<String> leaseHolder(String namespace, String name) throws ProblemException, InterruptedException {
-        return objects().get(new ObjectRef("coordination.k8s.io/v1", "Lease", namespace, name)).flatMap(lease -> lease.text("spec", "holderIdentity"))
+        return objects()
+                .get(new ObjectRef("coordination.k8s.io/v1", "Lease", namespace, name))
+                .flatMap(lease -> lease.text("spec", "holderIdentity"))
                 .filter(holder -> !holder.isEmpty());
     }
 

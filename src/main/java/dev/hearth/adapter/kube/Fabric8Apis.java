@@ -11,12 +11,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Opens APIs with fabric8. Nothing of the library is loaded before {@link #open}. Steps open an API for each probe, so the same
- * address and credentials give the same connection; all end with {@link #close}.
+ * Opens APIs with fabric8. Nothing of the library is loaded before {@link #open}. Steps open an API for each probe, so
+ * the same address and credentials give the same connection; all end with {@link #close}.
  */
 public final class Fabric8Apis implements ClusterApis, AutoCloseable {
     /** Of k3s's server (docs.k3s.io, requirements). */
     private static final int PORT = 6443;
+
     private final int port;
     private final Duration patience;
     private final KnownSums known;

@@ -31,6 +31,7 @@ import java.util.Optional;
 final class Fabric8Objects implements ClusterObjects {
     /** What a PodDisruptionBudget answers an eviction with (Kubernetes, "API-initiated Eviction"). */
     private static final int TOO_MANY_REQUESTS = 429;
+
     private final KubernetesClient client;
     private final ApiProblems problems;
 
@@ -42,21 +43,30 @@ final class Fabric8Objects implements ClusterObjects {
     @Override
     public Optional<LiveObject> get(ObjectRef ref) throws ProblemException, InterruptedException {
         String path = path(ref.apiVersion(), ref.kind(), ref.namespace()) + "/" + ref.name();
-        return problems.translated(ref.toString(), () -> Optional.ofNullable(client.raw(path)).map(found -> new LiveObject(ref, read(found))));
+        return problems.translated(
+                ref.toString(),
+                () -> Optional.ofNullable(client.raw(path)).map(found -> new LiveObject(ref, read(found))));
     }
 
     @Override
-    public List<LiveObject> list(String apiVersion, String kind, String namespace, String labels) throws ProblemException, InterruptedException {
+    public List<LiveObject> list(String apiVersion, String kind, String namespace, String labels)
+            throws ProblemException, InterruptedException {
         String selector = labels.isEmpty() ? "" : "?labelSelector=" + URLEncoder.encode(labels, StandardCharsets.UTF_8);
-        return problems.translated(kind, () -> Optional.ofNullable(client.raw(path(apiVersion, kind, namespace) + selector))
-                .map(found -> new LiveObject(new ObjectRef(apiVersion, kind, namespace, ""), read(found)).items("items").stream()
-                        .map(item -> named(apiVersion, kind, item)).toList())
-                .orElse(List.of()));
+        return problems.translated(
+                kind,
+                () -> Optional.ofNullable(client.raw(path(apiVersion, kind, namespace) + selector))
+                        .map(found -> new LiveObject(new ObjectRef(apiVersion, kind, namespace, ""), read(found))
+                                .items("items").stream()
+                                        .map(item -> named(apiVersion, kind, item))
+                                        .toList())
+                        .orElse(List.of()));
     }
 
     private Map<String, Object> read(String json) {
         return client.getKubernetesSerialization()
-                .unmarshal(new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)), new TypeReference<Map<String, Object>>() {});
+                .unmarshal(
+                        new ByteArrayInputStream(json.getBytes(StandardCharsets.UTF_8)),
+                        new TypeReference<Map<String, Object>>() {});
     }
 
     @Override
@@ -70,8 +80,12 @@ final class Fabric8Objects implements ClusterObjects {
     /** A merge patch under another manager's name, so that a later apply does not take the annotations away. */
     @Override
     public void annotate(ObjectRef ref, Map<String, String> annotations) throws ProblemException, InterruptedException {
-        String patch = client.getKubernetesSerialization().asJson(Map.of("metadata", Map.of("annotations", annotations)));
-        PatchContext context = new PatchContext.Builder().withPatchType(PatchType.JSON_MERGE).withFieldManager("hearth-marks").build();
+        String patch =
+                client.getKubernetesSerialization().asJson(Map.of("metadata", Map.of("annotations", annotations)));
+        PatchContext context = new PatchContext.Builder()
+                .withPatchType(PatchType.JSON_MERGE)
+                .withFieldManager("hearth-marks")
+                .build();
         problems.translated(ref.toString(), () -> resource(ref).patch(context, patch));
     }
 
@@ -85,16 +99,31 @@ final class Fabric8Objects implements ClusterObjects {
         schedule(node, "null", "null");
     }
 
-    private void schedule(String node, String label, String unschedulable) throws ProblemException, InterruptedException {
+    private void schedule(String node, String label, String unschedulable)
+            throws ProblemException, InterruptedException {
         ObjectRef ref = new ObjectRef("v1", "Node", "", node);
-        PatchContext context = new PatchContext.Builder().withPatchType(PatchType.JSON_MERGE).withFieldManager("hearth-marks").build();
-        problems.translated(ref.toString(), () -> resource(ref).patch(context,
-                "{\"metadata\":{\"labels\":{\"" + NodeStatus.LEAVING + "\":" + label + "}},\"spec\":{\"unschedulable\":" + unschedulable + "}}"));
+        PatchContext context = new PatchContext.Builder()
+                .withPatchType(PatchType.JSON_MERGE)
+                .withFieldManager("hearth-marks")
+                .build();
+        problems.translated(
+                ref.toString(),
+                () -> resource(ref)
+                        .patch(
+                                context,
+                                "{\"metadata\":{\"labels\":{\"" + NodeStatus.LEAVING + "\":" + label
+                                        + "}},\"spec\":{\"unschedulable\":" + unschedulable + "}}"));
     }
 
     @Override
     public void evict(ObjectRef pod) throws ProblemException, InterruptedException {
-        Map<String, Object> eviction = Map.of("apiVersion", "policy/v1", "kind", "Eviction", "metadata", Map.of("name", pod.name(), "namespace", pod.namespace()));
+        Map<String, Object> eviction = Map.of(
+                "apiVersion",
+                "policy/v1",
+                "kind",
+                "Eviction",
+                "metadata",
+                Map.of("name", pod.name(), "namespace", pod.namespace()));
         String path = "/api/v1/namespaces/" + pod.namespace() + "/pods/" + pod.name() + "/eviction";
         Optional<String> blocked = problems.translated(pod.toString(), () -> {
             try {
@@ -112,7 +141,10 @@ final class Fabric8Objects implements ClusterObjects {
             }
         });
         if (blocked.isPresent()) {
-            throw Problem.blocking(ProblemCode.EVICTION_BLOCKED, Map.of("pod", pod.namespace() + "/" + pod.name())).detail(blocked.get()).retry(Retry.SOON).asException();
+            throw Problem.blocking(ProblemCode.EVICTION_BLOCKED, Map.of("pod", pod.namespace() + "/" + pod.name()))
+                    .detail(blocked.get())
+                    .retry(Retry.SOON)
+                    .asException();
         }
     }
 
@@ -125,7 +157,10 @@ final class Fabric8Objects implements ClusterObjects {
     @Override
     public void deleteAtOnce(ObjectRef ref) throws ProblemException, InterruptedException {
         delete(ref);
-        PatchContext context = new PatchContext.Builder().withPatchType(PatchType.JSON_MERGE).withFieldManager("hearth-marks").build();
+        PatchContext context = new PatchContext.Builder()
+                .withPatchType(PatchType.JSON_MERGE)
+                .withFieldManager("hearth-marks")
+                .build();
         problems.translated(ref.toString(), () -> {
             try {
                 resource(ref).patch(context, "{\"metadata\":{\"finalizers\":null}}");
@@ -140,19 +175,33 @@ final class Fabric8Objects implements ClusterObjects {
 
     private Resource<GenericKubernetesResource> resource(ObjectRef ref) {
         var kind = Definitions.clientFor(ref, client).genericKubernetesResources(context(ref));
-        return ref.namespace().isEmpty() ? kind.withName(ref.name()) : kind.inNamespace(ref.namespace()).withName(ref.name());
+        return ref.namespace().isEmpty()
+                ? kind.withName(ref.name())
+                : kind.inNamespace(ref.namespace()).withName(ref.name());
     }
 
-    /** Names the address of the kind without asking the server: a kind that it does not know is a 404, not an error of the client. */
+    /**
+     * Names the address of the kind without asking the server: a kind that it does not know is a 404, not an error of
+     * the client.
+     */
     static ResourceDefinitionContext context(ObjectRef ref) {
         int slash = ref.apiVersion().indexOf('/');
-        return new ResourceDefinitionContext.Builder().withGroup(slash < 0 ? "" : ref.apiVersion().substring(0, slash)).withVersion(ref.apiVersion().substring(slash + 1))
-                .withKind(ref.kind()).withPlural(plural(ref.kind())).withNamespaced(!ref.namespace().isEmpty()).build();
+        return new ResourceDefinitionContext.Builder()
+                .withGroup(slash < 0 ? "" : ref.apiVersion().substring(0, slash))
+                .withVersion(ref.apiVersion().substring(slash + 1))
+                .withKind(ref.kind())
+                .withPlural(plural(ref.kind()))
+                .withNamespaced(!ref.namespace().isEmpty())
+                .build();
     }
 
-    /** Where the API has the objects of a kind. A kind that it does not know is not found there, which is no error of the client. */
+    /**
+     * Where the API has the objects of a kind. A kind that it does not know is not found there, which is no error of
+     * the client.
+     */
     static String path(String apiVersion, String kind, String namespace) {
-        return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + plural(kind);
+        return (apiVersion.contains("/") ? "/apis/" : "/api/") + apiVersion
+                + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + plural(kind);
     }
 
     private static String plural(String kind) {
@@ -160,6 +209,12 @@ final class Fabric8Objects implements ClusterObjects {
     }
 
     private static LiveObject named(String apiVersion, String kind, LiveObject item) {
-        return new LiveObject(new ObjectRef(apiVersion, kind, item.text("metadata", "namespace").orElse(""), item.text("metadata", "name").orElse("")), item.content());
+        return new LiveObject(
+                new ObjectRef(
+                        apiVersion,
+                        kind,
+                        item.text("metadata", "namespace").orElse(""),
+                        item.text("metadata", "name").orElse("")),
+                item.content());
     }
 }

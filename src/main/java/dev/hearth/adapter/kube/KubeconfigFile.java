@@ -15,12 +15,19 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** A kubeconfig's current context: a cluster with its CA, a user with a client certificate and key, all as data in the file. */
+/**
+ * A kubeconfig's current context: a cluster with its CA, a user with a client certificate and key, all as data in the
+ * file.
+ */
 final class KubeconfigFile {
     private static final YAMLMapper YAML = YAMLMapper.builder()
-            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER).disable(YAMLGenerator.Feature.SPLIT_LINES).enable(YAMLGenerator.Feature.MINIMIZE_QUOTES).build();
+            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .disable(YAMLGenerator.Feature.SPLIT_LINES)
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+            .build();
     /** Each names something that kubectl would run to log in. Whoever wrote the file would have it run here. */
     private static final List<String> PROGRAMS = List.of("exec", "auth-provider");
+
     private final ObjectNode cluster;
     private final ObjectNode user;
 
@@ -32,9 +39,11 @@ final class KubeconfigFile {
     /** @throws ProblemException KUBECONFIG_UNREADABLE; it says which part is missing and repeats nothing of the file */
     static KubeconfigFile read(Secret kubeconfig) throws ProblemException {
         JsonNode root = parse(kubeconfig);
-        JsonNode context = named(root, "contexts", root.path("current-context").asText("")).path("context");
+        JsonNode context =
+                named(root, "contexts", root.path("current-context").asText("")).path("context");
         KubeconfigFile file = new KubeconfigFile(
-                object(named(root, "clusters", context.path("cluster").asText("")), "cluster"), object(named(root, "users", context.path("user").asText("")), "user"));
+                object(named(root, "clusters", context.path("cluster").asText("")), "cluster"),
+                object(named(root, "users", context.path("user").asText("")), "user"));
         for (String program : PROGRAMS) {
             if (file.user.has(program)) {
                 throw unreadable(program + " in users");
@@ -64,13 +73,25 @@ final class KubeconfigFile {
         return text(user, "client-key-data");
     }
 
-    /** With nothing else of what the file said: kubectl would send files of this computer that it names, to proxies that it names. */
+    /**
+     * With nothing else of what the file said: kubectl would send files of this computer that it names, to proxies that
+     * it names.
+     */
     Secret renamed(String server, String name) throws ProblemException {
         ObjectNode root = YAML.createObjectNode().put("apiVersion", "v1").put("kind", "Config");
-        add(root.putArray("clusters"), name).putObject("cluster").put("certificate-authority-data", ca()).put("server", server);
-        add(root.putArray("contexts"), name).putObject("context").put("cluster", name).put("user", name);
+        add(root.putArray("clusters"), name)
+                .putObject("cluster")
+                .put("certificate-authority-data", ca())
+                .put("server", server);
+        add(root.putArray("contexts"), name)
+                .putObject("context")
+                .put("cluster", name)
+                .put("user", name);
         root.put("current-context", name).putObject("preferences");
-        add(root.putArray("users"), name).putObject("user").put("client-certificate-data", clientCertificate()).put("client-key-data", clientKey());
+        add(root.putArray("users"), name)
+                .putObject("user")
+                .put("client-certificate-data", clientCertificate())
+                .put("client-key-data", clientKey());
         try {
             return Secret.of(YAML.writeValueAsBytes(root));
         } catch (JsonProcessingException e) {
@@ -87,7 +108,10 @@ final class KubeconfigFile {
             return YAML.readTree(kubeconfig.reveal());
         } catch (JsonProcessingException e) {
             // neither its message nor itself: YAML errors quote the line, and that may be the key
-            throw unreadable(e.getLocation() == null ? "not YAML" : "not YAML at line " + e.getLocation().getLineNr());
+            throw unreadable(
+                    e.getLocation() == null
+                            ? "not YAML"
+                            : "not YAML at line " + e.getLocation().getLineNr());
         } catch (IOException e) {
             throw unreadable("not readable");
         }
@@ -118,6 +142,8 @@ final class KubeconfigFile {
     }
 
     static ProblemException unreadable(String detail) {
-        return Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig")).detail(detail).asException();
+        return Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig"))
+                .detail(detail)
+                .asException();
     }
 }

@@ -22,13 +22,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The nodes by a fabric8 informer, which lists, watches, lists anew after 410 Gone and connects again with growing pauses. What
- * it cannot see is a server that lost power: nothing closes that connection, fabric8's JDK client sends no pings, and the address
- * may answer from another server by then. So the server is asked every second, and a missing answer makes a new informer.
+ * The nodes by a fabric8 informer, which lists, watches, lists anew after 410 Gone and connects again with growing
+ * pauses. What it cannot see is a server that lost power: nothing closes that connection, fabric8's JDK client sends no
+ * pings, and the address may answer from another server by then. So the server is asked every second, and a missing
+ * answer makes a new informer.
  */
 final class NodesWatch implements Watching {
     /** Shorter together than any move of kube-vip's address (its lease is 5 s or more), so that none goes by unseen. */
     private static final Duration ASK_EVERY = Duration.ofSeconds(1);
+
     private static final Duration ASK_LIMIT = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(4);
     private static final Duration LIST_LIMIT = Duration.ofSeconds(5);
@@ -107,7 +109,12 @@ final class NodesWatch implements Watching {
 
     private void tell(SharedIndexInformer<Node> informer) {
         if (informer.hasSynced()) {
-            tell(new Sight(informer.getStore().list().stream().map(Statuses::node).sorted(Comparator.comparing(NodeStatus::name)).toList(), Optional.empty()));
+            tell(new Sight(
+                    informer.getStore().list().stream()
+                            .map(Statuses::node)
+                            .sorted(Comparator.comparing(NodeStatus::name))
+                            .toList(),
+                    Optional.empty()));
         }
     }
 

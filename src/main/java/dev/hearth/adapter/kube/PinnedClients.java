@@ -10,7 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * HTTP clients for one kubeconfig, set up without fabric8's usual steps: they read all authorities that the Java runtime trusts, to trust them too.
+ * HTTP clients for one kubeconfig, set up without fabric8's usual steps: they read all authorities that the Java
+ * runtime trusts, to trust them too.
  */
 final class PinnedClients extends JdkHttpClientFactory {
     private final PinnedTls tls;
@@ -37,7 +38,10 @@ final class PinnedClients extends JdkHttpClientFactory {
         return new MadeClients(super.createNewHttpClientBuilder(), made::add);
     }
 
-    /** fabric8 leaves connections and a thread to the garbage collector; the JVM's end waits 0.3 s for such a thread (hotspot, vmOperations.cpp). */
+    /**
+     * fabric8 leaves connections and a thread to the garbage collector; the JVM's end waits 0.3 s for such a thread
+     * (hotspot, vmOperations.cpp).
+     */
     @Override
     protected void closeHttpClient(JdkHttpClientImpl client) {
         super.closeHttpClient(client);

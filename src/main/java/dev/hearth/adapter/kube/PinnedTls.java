@@ -15,8 +15,8 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * Trusts the kubeconfig's CA and no other. fabric8's own trust managers add that CA to those of the Java runtime, so any public CA
- * could vouch for the API.
+ * Trusts the kubeconfig's CA and no other. fabric8's own trust managers add that CA to those of the Java runtime, so
+ * any public CA could vouch for the API.
  */
 final class PinnedTls {
     private final KeyManager[] keys;
@@ -37,7 +37,9 @@ final class PinnedTls {
 
     private static KeyManager[] keys(KubeconfigFile kubeconfig) throws ProblemException {
         try {
-            return new KeyManager[] {ClientKey.of(decode(kubeconfig.clientCertificate()), decode(kubeconfig.clientKey()))};
+            return new KeyManager[] {
+                ClientKey.of(decode(kubeconfig.clientCertificate()), decode(kubeconfig.clientKey()))
+            };
         } catch (GeneralSecurityException | RuntimeException e) {
             throw KubeconfigFile.unreadable("the client certificate or its key");
         }
@@ -47,7 +49,8 @@ final class PinnedTls {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null);
-            for (Certificate ca : CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(decode(kubeconfig.ca())))) {
+            for (Certificate ca : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(decode(kubeconfig.ca())))) {
                 store.setCertificateEntry("ca" + store.size(), ca);
             }
             if (store.size() == 0) {

@@ -26,8 +26,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * Asks for all objects of a kind in a namespace at once, without their contents (PartialObjectMetadata; Kubernetes documentation, "API Concepts").
- * One whose metadata are those of an earlier look, its resourceVersion among them, still is what was compared then.
+ * Asks for all objects of a kind in a namespace at once, without their contents (PartialObjectMetadata; Kubernetes
+ * documentation, "API Concepts"). One whose metadata are those of an earlier look, its resourceVersion among them,
+ * still is what was compared then.
  */
 final class Roll {
     private static final String METADATA = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
@@ -55,17 +56,24 @@ final class Roll {
     Set<ObjectRef> unchanged(List<Manifest> manifests) {
         List<Manifest> asked = manifests.stream().filter(Roll::open).toList();
         asked.stream().map(manifest -> Kind.of(manifest.ref())).distinct().forEach(kind -> last.put(kind, call(kind)));
-        return asked.stream().filter(manifest -> entry(manifest).filter(entry -> known.holds(sum(manifest, entry))).isPresent()).map(Manifest::ref)
+        return asked.stream()
+                .filter(manifest -> entry(manifest)
+                        .filter(entry -> known.holds(sum(manifest, entry)))
+                        .isPresent())
+                .map(Manifest::ref)
                 .collect(Collectors.toSet());
     }
 
     /** What was found to be the same, at that resourceVersion. */
     void same(Manifest manifest, String version) {
-        entry(manifest).filter(entry -> open(manifest) && entry.version().equals(version)).ifPresent(entry -> known.add(sum(manifest, entry)));
+        entry(manifest)
+                .filter(entry -> open(manifest) && entry.version().equals(version))
+                .ifPresent(entry -> known.add(sum(manifest, entry)));
     }
 
     private Optional<Entry> entry(Manifest manifest) {
-        return Optional.ofNullable(last.getOrDefault(Kind.of(manifest.ref()), Map.of()).get(manifest.ref()));
+        return Optional.ofNullable(
+                last.getOrDefault(Kind.of(manifest.ref()), Map.of()).get(manifest.ref()));
     }
 
     /** No sum that is kept tells anything of a Secret. */
@@ -78,11 +86,17 @@ final class Roll {
     }
 
     private Map<ObjectRef, Entry> call(Kind kind) {
-        HttpRequest request = client.getHttpClient().newHttpRequestBuilder()
-                .uri(URLUtils.join(client.getMasterUrl().toString(), Fabric8Objects.path(kind.apiVersion(), kind.name(), kind.namespace())))
-                .header("Accept", METADATA).timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS).build();
+        HttpRequest request = client.getHttpClient()
+                .newHttpRequestBuilder()
+                .uri(URLUtils.join(
+                        client.getMasterUrl().toString(),
+                        Fabric8Objects.path(kind.apiVersion(), kind.name(), kind.namespace())))
+                .header("Accept", METADATA)
+                .timeout(client.getConfiguration().getRequestTimeout(), TimeUnit.MILLISECONDS)
+                .build();
         try {
-            HttpResponse<byte[]> response = client.getHttpClient().sendAsync(request, byte[].class).get();
+            HttpResponse<byte[]> response =
+                    client.getHttpClient().sendAsync(request, byte[].class).get();
             if (response.code() == HttpURLConnection.HTTP_NOT_FOUND) {
                 return Map.of();
             } else if (!response.isSuccessful()) {
@@ -127,7 +141,8 @@ final class Roll {
         }
     }
 
-    private static void metadata(Kind kind, JsonParser json, byte[] list, Map<ObjectRef, Entry> all) throws IOException {
+    private static void metadata(Kind kind, JsonParser json, byte[] list, Map<ObjectRef, Entry> all)
+            throws IOException {
         int from = (int) json.currentTokenLocation().getByteOffset();
         String name = "";
         String version = "";
@@ -142,6 +157,8 @@ final class Roll {
         }
         var digest = KnownSums.sha256();
         digest.update(list, from, (int) json.currentLocation().getByteOffset() - from);
-        all.put(new ObjectRef(kind.apiVersion(), kind.name(), kind.namespace(), name), new Entry(version, HexFormat.of().formatHex(digest.digest())));
+        all.put(
+                new ObjectRef(kind.apiVersion(), kind.name(), kind.namespace(), name),
+                new Entry(version, HexFormat.of().formatHex(digest.digest())));
     }
 }

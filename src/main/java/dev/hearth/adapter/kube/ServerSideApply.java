@@ -36,10 +36,12 @@ record ServerSideApply(KubernetesClient client, KnownSums known, Roll roll, Set<
     }
 
     Applied compare(Manifest manifest) {
-        GenericKubernetesResource found = place(manifest.ref()).withName(manifest.ref().name()).get();
+        GenericKubernetesResource found =
+                place(manifest.ref()).withName(manifest.ref().name()).get();
         if (found == null) {
             // What there is no kind for could not be applied either.
-            String kind = Fabric8Objects.path(manifest.ref().apiVersion(), manifest.ref().kind(), "");
+            String kind = Fabric8Objects.path(
+                    manifest.ref().apiVersion(), manifest.ref().kind(), "");
             if (!kinds.contains(kind) && client.raw(kind + "?limit=1") == null) {
                 throw new KubernetesClientException("no kind at " + kind);
             }
@@ -48,8 +50,10 @@ record ServerSideApply(KubernetesClient client, KnownSums known, Roll roll, Set<
         }
         String version = found.getMetadata().getResourceVersion();
         boolean ours = ours(found);
-        List<Object> owned = found.getMetadata().getManagedFields().stream().filter(entry -> MANAGER.equals(entry.getManager()))
-                .<Object>map(ManagedFieldsEntry::getFieldsV1).toList();
+        List<Object> owned = found.getMetadata().getManagedFields().stream()
+                .filter(entry -> MANAGER.equals(entry.getManager()))
+                .<Object>map(ManagedFieldsEntry::getFieldsV1)
+                .toList();
         String sum = sum(manifest, owned, comparable(found));
         boolean secret = manifest.ref().kind().equals("Secret");
         if (!secret && known.holds(sum)) {
@@ -57,7 +61,11 @@ record ServerSideApply(KubernetesClient client, KnownSums known, Roll roll, Set<
             return Applied.SAME;
         }
         try {
-            GenericKubernetesResource wanted = resource(manifest).dryRun(true).fieldManager(MANAGER).forceConflicts().serverSideApply();
+            GenericKubernetesResource wanted = resource(manifest)
+                    .dryRun(true)
+                    .fieldManager(MANAGER)
+                    .forceConflicts()
+                    .serverSideApply();
             if (found.equals(comparable(wanted))) {
                 if (!secret) {
                     known.add(sum);
@@ -86,21 +94,31 @@ record ServerSideApply(KubernetesClient client, KnownSums known, Roll roll, Set<
     }
 
     private Resource<GenericKubernetesResource> resource(Manifest manifest) {
-        return place(manifest.ref()).resource(client.getKubernetesSerialization().unmarshal(manifest.yaml(), GenericKubernetesResource.class));
+        return place(manifest.ref())
+                .resource(client.getKubernetesSerialization()
+                        .unmarshal(manifest.yaml(), GenericKubernetesResource.class));
     }
 
-    private NonNamespaceOperation<GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>> place(ObjectRef ref) {
+    private NonNamespaceOperation<
+                    GenericKubernetesResource, GenericKubernetesResourceList, Resource<GenericKubernetesResource>>
+            place(ObjectRef ref) {
         var kind = Definitions.clientFor(ref, client).genericKubernetesResources(Fabric8Objects.context(ref));
         return ref.namespace().isEmpty() ? kind : kind.inNamespace(ref.namespace());
     }
 
     private static boolean ours(@Nullable HasMetadata found) {
-        return found != null && found.getMetadata().getManagedFields().stream().map(ManagedFieldsEntry::getManager).anyMatch(MANAGER::equals);
+        return found != null
+                && found.getMetadata().getManagedFields().stream()
+                        .map(ManagedFieldsEntry::getManager)
+                        .anyMatch(MANAGER::equals);
     }
 
     /** Of the whole question: what is wanted, what is there, and which of it is Hearth's. */
     private String sum(Manifest manifest, List<Object> owned, GenericKubernetesResource found) {
-        return KnownSums.sum(List.of(manifest.sum(), client.getKubernetesSerialization().asJson(owned), client.getKubernetesSerialization().asJson(found)));
+        return KnownSums.sum(List.of(
+                manifest.sum(),
+                client.getKubernetesSerialization().asJson(owned),
+                client.getKubernetesSerialization().asJson(found)));
     }
 
     /** Without what the server and its controllers write: a status may change between two questions. */

@@ -16,9 +16,17 @@ final class Statuses {
     static NodeStatus node(Node node) {
         return new NodeStatus(
                 node.getMetadata().getName(),
-                node.getStatus().getConditions().stream().collect(Collectors.toMap(NodeCondition::getType, NodeCondition::getStatus, (first, last) -> last)),
-                node.getStatus().getAddresses().stream().filter(address -> "InternalIP".equals(address.getType())).map(NodeAddress::getAddress).toList(),
-                node.getStatus().getNodeInfo() == null ? "" : Objects.requireNonNullElse(node.getStatus().getNodeInfo().getKubeletVersion(), ""),
+                node.getStatus().getConditions().stream()
+                        .collect(Collectors.toMap(
+                                NodeCondition::getType, NodeCondition::getStatus, (first, last) -> last)),
+                node.getStatus().getAddresses().stream()
+                        .filter(address -> "InternalIP".equals(address.getType()))
+                        .map(NodeAddress::getAddress)
+                        .toList(),
+                node.getStatus().getNodeInfo() == null
+                        ? ""
+                        : Objects.requireNonNullElse(
+                                node.getStatus().getNodeInfo().getKubeletVersion(), ""),
                 Objects.requireNonNullElse(node.getMetadata().getLabels(), Map.of()));
     }
 }

@@ -55,7 +55,8 @@ final class ApiProbe {
         }
         boolean pong = ping.status() == 200 && ping.text().strip().equals("pong");
         boolean starting = ping.status() >= 500;
-        boolean anonymousRefused = ping.text().contains("\"kind\"") && ping.text().contains("\"Status\"");
+        boolean anonymousRefused =
+                ping.text().contains("\"kind\"") && ping.text().contains("\"Status\"");
         if (!pong && !starting && !anonymousRefused) {
             throw notKubernetes(address, "HTTP " + ping.status() + " " + ping.type(), null);
         }
@@ -67,7 +68,8 @@ final class ApiProbe {
         try {
             Page page = Patiently.call(all(timeout), () -> get(address, LAST, timeout, inspection));
             return page.status() == 200 && page.text().startsWith("-----BEGIN CERTIFICATE-----")
-                    ? HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(page.body()))
+                    ? HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(page.body()))
                     : "";
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every JDK has SHA-256", e);
@@ -109,7 +111,11 @@ final class ApiProbe {
         }
     }
 
-    private record Page(int status, String type, @SuppressWarnings("ArrayRecordComponent") byte[] body, List<String> sans) {
+    private record Page(
+            int status,
+            String type,
+            @SuppressWarnings("ArrayRecordComponent") byte[] body,
+            List<String> sans) {
         String text() {
             return new String(body, StandardCharsets.UTF_8);
         }
@@ -118,9 +124,13 @@ final class ApiProbe {
     private static List<String> sans(X509Certificate certificate) {
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
-            return names == null ? List.of() : names.stream()
-                    .filter(name -> name.get(0).equals(DNS_NAME) || name.get(0).equals(ADDRESS))
-                    .map(name -> String.valueOf(name.get(1))).toList();
+            return names == null
+                    ? List.of()
+                    : names.stream()
+                            .filter(name ->
+                                    name.get(0).equals(DNS_NAME) || name.get(0).equals(ADDRESS))
+                            .map(name -> String.valueOf(name.get(1)))
+                            .toList();
         } catch (CertificateParsingException e) {
             return List.of();
         }

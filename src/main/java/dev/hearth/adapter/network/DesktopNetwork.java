@@ -56,7 +56,8 @@ public final class DesktopNetwork implements Network {
         try {
             for (NetworkInterface card : Collections.list(NetworkInterface.getNetworkInterfaces())) {
                 if (card.isUp() && !card.isLoopback()) {
-                    card.getInterfaceAddresses().forEach(at -> read(card, at, defaults).ifPresent(found::add));
+                    card.getInterfaceAddresses()
+                            .forEach(at -> read(card, at, defaults).ifPresent(found::add));
                 }
             }
         } catch (SocketException e) {
@@ -92,8 +93,12 @@ public final class DesktopNetwork implements Network {
     @Override
     public Optional<Ipv4> resolve(String host) throws InterruptedException {
         try {
-            return Patiently.call(RESOLVE, () -> Arrays.stream(InetAddress.getAllByName(host))
-                    .filter(Inet4Address.class::isInstance).findFirst().flatMap(ip -> Ipv4.parse(ip.getHostAddress())));
+            return Patiently.call(
+                    RESOLVE,
+                    () -> Arrays.stream(InetAddress.getAllByName(host))
+                            .filter(Inet4Address.class::isInstance)
+                            .findFirst()
+                            .flatMap(ip -> Ipv4.parse(ip.getHostAddress())));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -105,8 +110,9 @@ public final class DesktopNetwork implements Network {
     }
 
     /**
-     * Linux waits 5 s for other signs of life, then asks three times, a second apart (delay_first_probe_time, ucast_solicit and retrans_time in
-     * arp(7)). It asks for nobody who answered in the last 45 s (base_reachable_time): they are taken for there.
+     * Linux waits 5 s for other signs of life, then asks three times, a second apart (delay_first_probe_time,
+     * ucast_solicit and retrans_time in arp(7)). It asks for nobody who answered in the last 45 s
+     * (base_reachable_time): they are taken for there.
      */
     @Override
     public Duration forgets() {
@@ -117,7 +123,8 @@ public final class DesktopNetwork implements Network {
     public List<Lease> leases() {
         List<Interface> cards = interfaces();
         Map<Ipv4, Lease> latest = new TreeMap<>();
-        SystemTables.leases(cards.stream().map(Interface::name).distinct().toList()).forEach(lease -> latest.put(lease.address(), lease));
+        SystemTables.leases(cards.stream().map(Interface::name).distinct().toList())
+                .forEach(lease -> latest.put(lease.address(), lease));
         latest.keySet().retainAll(cards.stream().map(Interface::address).toList());
         return List.copyOf(latest.values());
     }
@@ -125,7 +132,8 @@ public final class DesktopNetwork implements Network {
     @Override
     public Optional<String> name(Ipv4 address, Duration timeout) throws InterruptedException {
         try {
-            String name = Patiently.call(timeout, () -> InetAddress.getByName(address.toString()).getCanonicalHostName());
+            String name = Patiently.call(
+                    timeout, () -> InetAddress.getByName(address.toString()).getCanonicalHostName());
             return Ipv4.parse(name).isPresent() ? Optional.empty() : Optional.of(name);
         } catch (IOException e) {
             return Optional.empty();
@@ -149,12 +157,20 @@ public final class DesktopNetwork implements Network {
         if (!(at.getAddress() instanceof Inet4Address own) || prefix < 1 || prefix > 32) {
             return Optional.empty();
         }
-        return Ipv4.parse(own.getHostAddress()).map(address -> new Interface(
-                card.getName(), address, Cidr.around(address, prefix), gateway(card.getName(), address, defaults)));
+        return Ipv4.parse(own.getHostAddress())
+                .map(address -> new Interface(
+                        card.getName(),
+                        address,
+                        Cidr.around(address, prefix),
+                        gateway(card.getName(), address, defaults)));
     }
 
     private static @Nullable Ipv4 gateway(String name, Ipv4 address, List<Routes.Route> defaults) {
-        return defaults.stream().filter(route -> leads(route, name, address)).map(Routes.Route::gateway).findFirst().orElse(null);
+        return defaults.stream()
+                .filter(route -> leads(route, name, address))
+                .map(Routes.Route::gateway)
+                .findFirst()
+                .orElse(null);
     }
 
     private static int rank(Interface card, List<Routes.Route> defaults) {

@@ -13,8 +13,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS that accepts whatever certificate is shown, in order to look at it. Nothing secret is ever sent over it and nothing
- * that comes back is believed: it tells what a client that does verify would meet.
+ * TLS that accepts whatever certificate is shown, in order to look at it. Nothing secret is ever sent over it and
+ * nothing that comes back is believed: it tells what a client that does verify would meet.
  */
 final class Inspection extends X509ExtendedTrustManager {
     private volatile @Nullable X509Certificate shown;

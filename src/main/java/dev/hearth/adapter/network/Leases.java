@@ -12,16 +12,32 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What systems tell any user of the addresses that they have by DHCP: systemd-networkd's and dhclient's files and {@code nmcli} on Linux, {@code
- * ipconfig getpacket} on macOS, and what {@link #WINDOWS} prints. Each names an address, and near it who gave it.
+ * What systems tell any user of the addresses that they have by DHCP: systemd-networkd's and dhclient's files and
+ * {@code nmcli} on Linux, {@code ipconfig getpacket} on macOS, and what {@link #WINDOWS} prints. Each names an address,
+ * and near it who gave it.
  */
 final class Leases {
     /** An address and its server in a line, whatever the language of the system is. */
     static final String WINDOWS =
             "Get-CimInstance Win32_NetworkAdapterConfiguration -Filter 'DHCPEnabled=True AND IPEnabled=True' | ForEach-Object { 'ADDRESS=' + $_.IPAddress[0]; 'SERVER_ADDRESS=' + $_.DHCPServer }";
 
-    private static final Map<String, Boolean> SERVER = Map.of("ADDRESS=", false, "SERVER_ADDRESS=", true, "fixed-address ", false, "option dhcp-server-identifier ", true,
-            "ip_address = ", false, "dhcp_server_identifier = ", true, "yiaddr = ", false, "server_identifier (ip): ", true);
+    private static final Map<String, Boolean> SERVER = Map.of(
+            "ADDRESS=",
+            false,
+            "SERVER_ADDRESS=",
+            true,
+            "fixed-address ",
+            false,
+            "option dhcp-server-identifier ",
+            true,
+            "ip_address = ",
+            false,
+            "dhcp_server_identifier = ",
+            true,
+            "yiaddr = ",
+            false,
+            "server_identifier (ip): ",
+            true);
     private static final Pattern SAID = Pattern.compile("^(?:\\s*|DHCP4\\.OPTION\\[\\d+]:)("
             + String.join("|", SERVER.keySet().stream().map(Pattern::quote).toList()) + ")([0-9.]+);?\\s*$");
     /** What ends a lease: another one, or another card. */

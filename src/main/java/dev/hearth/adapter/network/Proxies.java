@@ -17,9 +17,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP proxy that the system names, else that of {@code https_proxy}, {@code http_proxy} and {@code no_proxy}, read as
- * curl does (capital letters too), unless the user chose one or none in Hearth. A name and password in them are not used: the JDK
- * sends none through a tunnel. The machines of the home are never asked for through it by those who speak to them.
+ * The HTTP proxy that the system names, else that of {@code https_proxy}, {@code http_proxy} and {@code no_proxy}, read
+ * as curl does (capital letters too), unless the user chose one or none in Hearth. A name and password in them are not
+ * used: the JDK sends none through a tunnel. The machines of the home are never asked for through it by those who speak
+ * to them.
  */
 public final class Proxies extends ProxySelector {
     private final @Nullable ProxySelector system;
@@ -66,7 +67,11 @@ public final class Proxies extends ProxySelector {
     }
 
     private Optional<Proxy> named(URI uri) {
-        return system == null ? Optional.empty() : system.select(uri).stream().filter(proxy -> proxy.type() == Proxy.Type.HTTP).findFirst();
+        return system == null
+                ? Optional.empty()
+                : system.select(uri).stream()
+                        .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
+                        .findFirst();
     }
 
     private Optional<Proxy> fromEnvironment(URI uri) {
@@ -77,9 +82,7 @@ public final class Proxies extends ProxySelector {
         try {
             URI address = URI.create(proxy.contains("://") ? proxy : "http://" + proxy);
             int port = address.getPort() < 0 ? 80 : address.getPort();
-            return address.getHost() == null
-                    ? Optional.empty()
-                    : Optional.of(http(address.getHost(), port));
+            return address.getHost() == null ? Optional.empty() : Optional.of(http(address.getHost(), port));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -91,7 +94,9 @@ public final class Proxies extends ProxySelector {
         }
         for (String item : variable("no_proxy").toLowerCase(Locale.ROOT).split("[,\\s]+", -1)) {
             String suffix = item.startsWith(".") ? item.substring(1) : item;
-            boolean inSubnet = Cidr.parse(item).flatMap(subnet -> Ipv4.parse(host).filter(subnet::contains)).isPresent();
+            boolean inSubnet = Cidr.parse(item)
+                    .flatMap(subnet -> Ipv4.parse(host).filter(subnet::contains))
+                    .isPresent();
             if (item.equals("*") || inSubnet || (!suffix.isEmpty() && ("." + host).endsWith("." + suffix))) {
                 return true;
             }
@@ -100,6 +105,8 @@ public final class Proxies extends ProxySelector {
     }
 
     private String variable(String name) {
-        return environment.getOrDefault(name, environment.getOrDefault(name.toUpperCase(Locale.ROOT), "")).strip();
+        return environment
+                .getOrDefault(name, environment.getOrDefault(name.toUpperCase(Locale.ROOT), ""))
+                .strip();
     }
 }

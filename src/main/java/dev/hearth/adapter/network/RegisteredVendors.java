@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /**
- * The IEEE's public listing of hardware addresses, as {@code installers/Vendors.java} made it: blocks of 24, 28 and 36 bits, of which the
- * smallest that has an address is its maker's.
+ * The IEEE's public listing of hardware addresses, as {@code installers/Vendors.java} made it: blocks of 24, 28 and 36
+ * bits, of which the smallest that has an address is its maker's.
  */
 public final class RegisteredVendors implements Vendors {
     /** Hex digits of MA-L, MA-M and MA-S. */
@@ -54,7 +54,8 @@ public final class RegisteredVendors implements Vendors {
     private static Map<String, String> names(Set<String> wanted) {
         Map<String, String> names = new HashMap<>();
         try (InputStream file = Objects.requireNonNull(RegisteredVendors.class.getResourceAsStream("vendors.gz"));
-                BufferedReader lines = new BufferedReader(new InputStreamReader(new GZIPInputStream(file), StandardCharsets.UTF_8))) {
+                BufferedReader lines =
+                        new BufferedReader(new InputStreamReader(new GZIPInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 int tab = line.indexOf('\t');
                 for (int start = tab + 1; start < line.length(); ) {

@@ -23,22 +23,41 @@ final class SystemTables {
     private SystemTables() {}
 
     static List<Routes.Route> routes() {
-        return read("/proc/net/route", Routes::linux, List.of("/usr/sbin/netstat", "-rn", "-f", "inet"), Routes::mac,
-                List.of("route.exe", "print", "-4", "0.0.0.0"), Routes::windows);
+        return read(
+                "/proc/net/route",
+                Routes::linux,
+                List.of("/usr/sbin/netstat", "-rn", "-f", "inet"),
+                Routes::mac,
+                List.of("route.exe", "print", "-4", "0.0.0.0"),
+                Routes::windows);
     }
 
     static List<Neighbour> neighbours() {
-        return read("/proc/net/arp", Neighbours::linux, List.of("/usr/sbin/arp", "-an"), Neighbours::mac, List.of("arp.exe", "-a"), Neighbours::windows);
+        return read(
+                "/proc/net/arp",
+                Neighbours::linux,
+                List.of("/usr/sbin/arp", "-an"),
+                Neighbours::mac,
+                List.of("arp.exe", "-a"),
+                Neighbours::windows);
     }
 
     /** By DHCP; several of one address where it was given more than once, the latest last. */
     static List<Lease> leases(List<String> cards) {
         String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
         List<List<String>> commands = system.startsWith("windows")
-                ? List.of(List.of(System.getenv().getOrDefault("SystemRoot", "C:\\Windows") + "\\System32\\WindowsPowerShell\\v1.0\\powershell.exe",
-                        "-NoProfile", "-NonInteractive", "-Command", Leases.WINDOWS))
-                : system.startsWith("mac") ? cards.stream().map(card -> List.of("/usr/sbin/ipconfig", "getpacket", card)).toList()
-                : List.of(List.of("nmcli", "-t", "-f", "DHCP4", "device", "show"));
+                ? List.of(List.of(
+                        System.getenv().getOrDefault("SystemRoot", "C:\\Windows")
+                                + "\\System32\\WindowsPowerShell\\v1.0\\powershell.exe",
+                        "-NoProfile",
+                        "-NonInteractive",
+                        "-Command",
+                        Leases.WINDOWS))
+                : system.startsWith("mac")
+                        ? cards.stream()
+                                .map(card -> List.of("/usr/sbin/ipconfig", "getpacket", card))
+                                .toList()
+                        : List.of(List.of("nmcli", "-t", "-f", "DHCP4", "device", "show"));
         List<Lease> found = new ArrayList<>();
         for (String folder : List.of("/run/systemd/netif/leases", "/var/lib/dhcp", "/var/lib/dhclient")) {
             try (Stream<Path> files = Files.list(Path.of(folder))) {
@@ -62,16 +81,26 @@ final class SystemTables {
         return found;
     }
 
-    private static <T> List<T> read(String file, Function<String, List<T>> linux, List<String> macCommand, Function<String, List<T>> mac,
-            List<String> windowsCommand, Function<String, List<T>> windows) {
+    private static <T> List<T> read(
+            String file,
+            Function<String, List<T>> linux,
+            List<String> macCommand,
+            Function<String, List<T>> mac,
+            List<String> windowsCommand,
+            Function<String, List<T>> windows) {
         String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
         try {
             if (system.startsWith("windows")) {
                 List<String> command = new ArrayList<>(windowsCommand);
-                command.set(0, System.getenv().getOrDefault("SystemRoot", "C:\\Windows") + "\\System32\\" + command.getFirst());
+                command.set(
+                        0,
+                        System.getenv().getOrDefault("SystemRoot", "C:\\Windows") + "\\System32\\"
+                                + command.getFirst());
                 return windows.apply(output(command, LIMIT));
             }
-            return system.startsWith("mac") ? mac.apply(output(macCommand, LIMIT)) : linux.apply(Files.readString(Path.of(file)));
+            return system.startsWith("mac")
+                    ? mac.apply(output(macCommand, LIMIT))
+                    : linux.apply(Files.readString(Path.of(file)));
         } catch (IOException e) {
             return List.of();
         } catch (InterruptedException e) {

@@ -32,8 +32,8 @@ import javax.net.ssl.SSLSocket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request by hand (RFC 9112), because the JDK's clients always ask DNS for the host, and the point is to look before DNS knows it. Only
- * the head of the answer is read.
+ * One request by hand (RFC 9112), because the JDK's clients always ask DNS for the host, and the point is to look
+ * before DNS knows it. Only the head of the answer is read.
  */
 final class WebProbe {
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})(?: .*)?");
@@ -45,7 +45,8 @@ final class WebProbe {
 
     static Optional<WebAnswer> ask(WebPage page, int port, Duration timeout) throws InterruptedException {
         try {
-            return Patiently.call(timeout.multipliedBy(2).plus(Patiently.GRACE), () -> get(page, port, (int) timeout.toMillis()));
+            return Patiently.call(
+                    timeout.multipliedBy(2).plus(Patiently.GRACE), () -> get(page, port, (int) timeout.toMillis()));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -64,25 +65,32 @@ final class WebProbe {
                 parameters.setServerNames(List.of(new SNIHostName(page.host())));
                 tls.setSSLParameters(parameters);
                 tls.startHandshake();
-                return head(tls, page, shown((X509Certificate[]) tls.getSession().getPeerCertificates()));
+                return head(
+                        tls, page, shown((X509Certificate[]) tls.getSession().getPeerCertificates()));
             }
         }
     }
 
     private static Optional<WebAnswer> head(Socket socket, WebPage page, @Nullable Shown shown) throws IOException {
-        String request = "GET " + page.path() + " HTTP/1.1\r\nHost: " + page.host() + "\r\nUser-Agent: Hearth\r\nAccept: */*\r\nConnection: close\r\n\r\n";
+        String request = "GET " + page.path() + " HTTP/1.1\r\nHost: " + page.host()
+                + "\r\nUser-Agent: Hearth\r\nAccept: */*\r\nConnection: close\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         socket.getOutputStream().flush();
-        BufferedReader lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
+        BufferedReader lines =
+                new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
         Matcher status = STATUS.matcher(Optional.ofNullable(lines.readLine()).orElse(""));
         if (!status.matches()) {
             return Optional.empty();
         }
         Map<String, String> headers = new HashMap<>();
-        for (String line = lines.readLine(); line != null && !line.isEmpty() && headers.size() < HEADERS; line = lines.readLine()) {
+        for (String line = lines.readLine();
+                line != null && !line.isEmpty() && headers.size() < HEADERS;
+                line = lines.readLine()) {
             int colon = line.indexOf(':');
             if (colon > 0) {
-                headers.put(line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
+                headers.put(
+                        line.substring(0, colon).toLowerCase(Locale.ROOT),
+                        line.substring(colon + 1).strip());
             }
         }
         return Optional.of(new WebAnswer(Integer.parseInt(status.group(1)), headers, Optional.ofNullable(shown)));
@@ -92,16 +100,25 @@ final class WebProbe {
         try {
             X509Certificate own = chain[0];
             Matcher issuer = COMMON_NAME.matcher(own.getIssuerX500Principal().getName());
-            return new Shown(names(own), issuer.find() ? issuer.group(1) : own.getIssuerX500Principal().getName(), own.getNotAfter().toInstant(),
-                    Base64.getEncoder().encodeToString(own.getEncoded()), trusted(chain));
+            return new Shown(
+                    names(own),
+                    issuer.find()
+                            ? issuer.group(1)
+                            : own.getIssuerX500Principal().getName(),
+                    own.getNotAfter().toInstant(),
+                    Base64.getEncoder().encodeToString(own.getEncoded()),
+                    trusted(chain));
         } catch (CertificateEncodingException | CertificateParsingException e) {
             throw new IOException(e);
         }
     }
 
     private static List<String> names(X509Certificate certificate) throws CertificateParsingException {
-        return Optional.ofNullable(certificate.getSubjectAlternativeNames()).stream().flatMap(java.util.Collection::stream)
-                .filter(name -> name.get(0).equals(DNS_NAME)).map(name -> String.valueOf(name.get(1))).toList();
+        return Optional.ofNullable(certificate.getSubjectAlternativeNames()).stream()
+                .flatMap(java.util.Collection::stream)
+                .filter(name -> name.get(0).equals(DNS_NAME))
+                .map(name -> String.valueOf(name.get(1)))
+                .toList();
     }
 
     private static boolean trusted(X509Certificate[] chain) {

@@ -13,21 +13,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/** Finds the SSH agent that runs: at the socket that ~/.ssh/config names, or else SSH_AUTH_SOCK; on Windows OpenSSH's pipe and Pageant too. */
+/**
+ * Finds the SSH agent that runs: at the socket that ~/.ssh/config names, or else SSH_AUTH_SOCK; on Windows OpenSSH's
+ * pipe and Pageant too.
+ */
 @FunctionalInterface
 interface Agents {
     Optional<AgentConnector> running();
 
     static Agents ofThisDesktop() {
-        return ofThisDesktop(Path.of(System.getProperty("user.home")), Objects.requireNonNullElse(System.getenv("SSH_AUTH_SOCK"), ""));
+        return ofThisDesktop(
+                Path.of(System.getProperty("user.home")),
+                Objects.requireNonNullElse(System.getenv("SSH_AUTH_SOCK"), ""));
     }
 
     /** @param socket empty for none */
     static Agents ofThisDesktop(Path home, String socket) {
-        boolean windows = System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
+        boolean windows =
+                System.getProperty("os.name", "").toLowerCase(Locale.ROOT).startsWith("windows");
         return () -> {
             List<Callable<AgentConnector>> known = new ArrayList<>();
-            new OpenSshDesktop(home, Optional::empty).agent().ifPresent(path -> known.add(() -> new SSHAgentConnector(path)));
+            new OpenSshDesktop(home, Optional::empty)
+                    .agent()
+                    .ifPresent(path -> known.add(() -> new SSHAgentConnector(path)));
             if (!socket.isBlank()) {
                 known.add(() -> new SSHAgentConnector(Path.of(socket)));
             }

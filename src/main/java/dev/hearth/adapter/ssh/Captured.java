@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * One stream of a command. What comes before the mark is somebody else's: sudo's words, or a login script's chatter. What
- * comes after it is the command's own and kept up to a limit; more is let through, or the command would hang.
+ * One stream of a command. What comes before the mark is somebody else's: sudo's words, or a login script's chatter.
+ * What comes after it is the command's own and kept up to a limit; more is let through, or the command would hang.
  */
 final class Captured extends OutputStream {
     private static final int SAID_LIMIT = 16 << 10;

@@ -10,8 +10,8 @@ import java.net.Socket;
 import java.time.Duration;
 
 /**
- * A connection through a jump host (as {@code ssh -J}): a direct-tcpip channel (RFC 4254 7.2) that looks like a socket, with
- * time limits for reading, so that keep-alive works through it. No local port is opened that others could use.
+ * A connection through a jump host (as {@code ssh -J}): a direct-tcpip channel (RFC 4254 7.2) that looks like a socket,
+ * with time limits for reading, so that keep-alive works through it. No local port is opened that others could use.
  */
 final class ChannelSocket extends Socket {
     private final ChannelDirectTCPIP channel;

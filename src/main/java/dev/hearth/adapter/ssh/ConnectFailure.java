@@ -60,7 +60,13 @@ final class ConnectFailure {
         if (e instanceof JSchAlgoNegoFailException none) {
             return Problem.blocking(
                     ProblemCode.SSH_NO_COMMON_ALGORITHM,
-                    Map.of("host", access.host(), "kind", none.getAlgorithmName(), "offered", none.getServerProposal()));
+                    Map.of(
+                            "host",
+                            access.host(),
+                            "kind",
+                            none.getAlgorithmName(),
+                            "offered",
+                            none.getServerProposal()));
         }
         return unauthenticated(e, proof);
     }
@@ -69,11 +75,13 @@ final class ConnectFailure {
         PublicKey shown = check.shown().orElseThrow();
         if (check.pinned().isEmpty()) {
             return Problem.blocking(
-                    ProblemCode.SSH_HOST_KEY_UNKNOWN, Map.of("host", access.host(), "fingerprint", shown.fingerprint(), "type", shown.type()));
+                    ProblemCode.SSH_HOST_KEY_UNKNOWN,
+                    Map.of("host", access.host(), "fingerprint", shown.fingerprint(), "type", shown.type()));
         }
         String pinned = check.pinned().stream().map(PublicKey::fingerprint).collect(Collectors.joining(", "));
         return Problem.blocking(
-                        ProblemCode.SSH_HOST_KEY_CHANGED, Map.of("host", access.host(), "pinned", pinned, "found", shown.fingerprint()))
+                        ProblemCode.SSH_HOST_KEY_CHANGED,
+                        Map.of("host", access.host(), "pinned", pinned, "found", shown.fingerprint()))
                 .retry(Retry.NEVER);
     }
 
@@ -85,7 +93,8 @@ final class ConnectFailure {
             }
             // RFC 4254 5.1: 1 is "administratively prohibited", and another try will not change the jump host's mind.
             if (cause instanceof ChannelSocket.RefusedException refused && access.jump() != null) {
-                return Problem.blocking(ProblemCode.SSH_JUMP_REFUSED, at).with("jump", access.jump().host())
+                return Problem.blocking(ProblemCode.SSH_JUMP_REFUSED, at)
+                        .with("jump", access.jump().host())
                         .retry(refused.reason() == 1 ? Retry.AFTER_FIX : Retry.SOON);
             }
             if (cause instanceof ConnectException) {
@@ -102,21 +111,29 @@ final class ConnectFailure {
         }
         return Problem.blocking(
                 ProblemCode.SSH_NOT_SSH,
-                Map.of("host", access.host(), "port", Integer.toString(access.port()),
-                        "found", found.isEmpty() ? "-" : found.substring(0, Math.min(80, found.length()))));
+                Map.of(
+                        "host",
+                        access.host(),
+                        "port",
+                        Integer.toString(access.port()),
+                        "found",
+                        found.isEmpty() ? "-" : found.substring(0, Math.min(80, found.length()))));
     }
 
     private Problem unauthenticated(Exception e, @Nullable Proof proof) {
         String said = String.valueOf(e.getMessage());
         Matcher offered = OFFERED.matcher(said);
-        boolean tooMany = e instanceof JSchSessionDisconnectException && said.contains("Too many authentication failures");
+        boolean tooMany =
+                e instanceof JSchSessionDisconnectException && said.contains("Too many authentication failures");
         if (proof == null || (!tooMany && (wire.ended() || !offered.find()))) {
             return lost();
         }
         Map<String, String> who = Map.of("host", access.host(), "user", access.user());
         if (proof instanceof Proof.Keys keys && keys.agent() && tooMany) {
             return Problem.blocking(ProblemCode.SSH_TOO_MANY_KEYS, who)
-                    .with("keys", Integer.toString(keys.identities().getIdentities().size()));
+                    .with(
+                            "keys",
+                            Integer.toString(keys.identities().getIdentities().size()));
         }
         return Problem.blocking(ProblemCode.SSH_AUTH_FAILED, who)
                 .with("tried", proof.methods())
@@ -124,7 +141,8 @@ final class ConnectFailure {
     }
 
     private Problem lost() {
-        return Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host())).retry(Retry.SOON);
+        return Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
+                .retry(Retry.SOON);
     }
 
     /** The innermost exception's own words; jsch wraps some several times. */

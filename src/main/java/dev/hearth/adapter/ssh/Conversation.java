@@ -14,9 +14,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speaks with one command over one channel. sudo's password is said when sudo asks for it with our own random prompt, once,
- * and the command's input only after the command itself has said that it runs: so neither can ever be read by the other,
- * whatever sudo remembers or asks (ADR 0011). Blocks; {@link #abandon} ends it from another thread.
+ * Speaks with one command over one channel. sudo's password is said when sudo asks for it with our own random prompt,
+ * once, and the command's input only after the command itself has said that it runs: so neither can ever be read by the
+ * other, whatever sudo remembers or asks (ADR 0011). Blocks; {@link #abandon} ends it from another thread.
  */
 final class Conversation {
     private final Live live;
@@ -37,7 +37,8 @@ final class Conversation {
      * @param onStart called once the command itself runs
      * @throws JSchException when no command was started
      */
-    Ended hold(String line, Feed feed, @Nullable Secret password, Runnable onStart, Duration connect) throws JSchException, IOException, InterruptedException {
+    Ended hold(String line, Feed feed, @Nullable Secret password, Runnable onStart, Duration connect)
+            throws JSchException, IOException, InterruptedException {
         ChannelExec opened = (ChannelExec) live.session().openChannel("exec");
         if (opened == null) {
             throw new JSchException("session is down");
@@ -65,7 +66,8 @@ final class Conversation {
         } finally {
             opened.disconnect();
         }
-        return new Ended(out.started() && err.started(), prompts, opened.getExitStatus(), opened.getExitSignal(), out, err);
+        return new Ended(
+                out.started() && err.started(), prompts, opened.getExitStatus(), opened.getExitSignal(), out, err);
     }
 
     private static void answer(OutputStream stdin, Secret password) {
@@ -138,7 +140,13 @@ final class Conversation {
      * @param exit -1 when the server told no code
      * @param signal that ended it, without SIG; null for none
      */
-    record Ended(boolean started, int prompts, int exit, @Nullable String signal, Captured out, Captured err) {
+    record Ended(
+            boolean started,
+            int prompts,
+            int exit,
+            @Nullable String signal,
+            Captured out,
+            Captured err) {
         /** What sudo or the login shell said in place of running it. */
         String said() {
             return (err.said() + "\n" + out.said()).strip();

@@ -11,7 +11,9 @@ import dev.hearth.port.HostKey;
 import dev.hearth.port.PublicKey;
 import java.util.List;
 
-/** Makes one session, or asks for a host key and leaves. Blocks without hearing interrupts; {@link Wire#cut} ends it. */
+/**
+ * Makes one session, or asks for a host key and leaves. Blocks without hearing interrupts; {@link Wire#cut} ends it.
+ */
 final class Handshake {
     private final SshAccess access;
     private final SshSettings settings;
@@ -56,7 +58,12 @@ final class Handshake {
             if (shown == null) {
                 throw new ConnectFailure(access, wire, check).translate(e, null);
             }
-            return new HostKey(shown.type(), shown.base64(), shown.fingerprint(), check.trust(shown), pinned.stream().map(PublicKey::fingerprint).toList());
+            return new HostKey(
+                    shown.type(),
+                    shown.base64(),
+                    shown.fingerprint(),
+                    check.trust(shown),
+                    pinned.stream().map(PublicKey::fingerprint).toList());
         } finally {
             wire.cut();
         }

@@ -64,17 +64,23 @@ final class JschHost implements RemoteHost {
                     ? withPassword(command, input, password.get())
                     : result(hold(command, input, null, () -> {}), command, true, false);
         }
-        JschLog.LOG.debug("{}: {} ended with {} after {} ms", access().destination(), command, result.exitCode(),
+        JschLog.LOG.debug(
+                "{}: {} ended with {} after {} ms",
+                access().destination(),
+                command,
+                result.exitCode(),
                 (System.nanoTime() - begin) / 1_000_000);
         return result;
     }
 
-    private CommandResult withPassword(RemoteCommand command, Feed input, Secret password) throws ProblemException, InterruptedException {
+    private CommandResult withPassword(RemoteCommand command, Feed input, Secret password)
+            throws ProblemException, InterruptedException {
         SudoMemory memory = link.sudo();
         try (SudoMemory.Turn turn = memory.turn(password)) {
             if (memory.refused(password)) {
                 throw Problem.blocking(
-                                ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", access().host(), "user", access().user()))
+                                ProblemCode.SUDO_PASSWORD_WRONG,
+                                Map.of("host", access().host(), "user", access().user()))
                         .detail("refused before, not tried again")
                         .asException();
             }
@@ -109,7 +115,8 @@ final class JschHost implements RemoteHost {
         }
     }
 
-    private Conversation.Ended hold(Live live, RemoteCommand command, Feed input, @Nullable Secret password, Runnable onStart)
+    private Conversation.Ended hold(
+            Live live, RemoteCommand command, Feed input, @Nullable Secret password, Runnable onStart)
             throws ProblemException, InterruptedException, NothingStartedException {
         Marks marks = Marks.fresh();
         String line = Wrapping.needsSudo(access(), command.root())
@@ -177,7 +184,13 @@ final class JschHost implements RemoteHost {
         Duration limit = command.timeout();
         return Problem.blocking(
                 ProblemCode.COMMAND_TIMEOUT,
-                Map.of("host", access().host(), "command", command.name(), "seconds", Long.toString(limit.toSeconds())));
+                Map.of(
+                        "host",
+                        access().host(),
+                        "command",
+                        command.name(),
+                        "seconds",
+                        Long.toString(limit.toSeconds())));
     }
 
     private CommandResult result(Conversation.Ended ended, RemoteCommand command, boolean sudo, boolean hadPassword)

@@ -68,7 +68,8 @@ public final class JschHosts implements RemoteHosts {
 
     @Override
     public HostKey hostKey(SshAccess access) throws ProblemException, InterruptedException {
-        return Shared.start("ssh-keyscan " + access.host(), () -> connector.ask(access)).await();
+        return Shared.start("ssh-keyscan " + access.host(), () -> connector.ask(access))
+                .await();
     }
 
     @Override
@@ -88,7 +89,8 @@ public final class JschHosts implements RemoteHosts {
             closed = true;
             open = List.copyOf(links.values());
         }
-        // Nodes before the jump hosts that they are reached through would be nicer to the servers; cutting all is quicker.
+        // Nodes before the jump hosts that they are reached through would be nicer to the servers; cutting all is
+        // quicker.
         open.forEach(Link::close);
     }
 

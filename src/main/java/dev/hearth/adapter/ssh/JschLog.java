@@ -5,7 +5,10 @@ import com.jcraft.jsch.Logger;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** jsch's own log, all at debug: what matters of it becomes a problem. It names hosts, methods and algorithms, no secret. */
+/**
+ * jsch's own log, all at debug: what matters of it becomes a problem. It names hosts, methods and algorithms, no
+ * secret.
+ */
 final class JschLog implements Logger {
     static final org.slf4j.Logger LOG = LoggerFactory.getLogger("dev.hearth.adapter.ssh");
 

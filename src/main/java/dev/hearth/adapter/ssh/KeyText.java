@@ -27,7 +27,9 @@ import java.util.regex.Pattern;
 final class KeyText {
     /** An RSA key of 16384 bits takes 13 kB; what is much larger is something else. */
     private static final int LIMIT = 1 << 16;
-    private static final Set<PosixFilePermission> OWN = Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
+
+    private static final Set<PosixFilePermission> OWN =
+            Set.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE, PosixFilePermission.OWNER_EXECUTE);
 
     /** One line of OpenSSH (sshd(8), AUTHORIZED_KEYS). */
     private static final Pattern PUBLIC_LINE = Pattern.compile("(ssh|ecdsa|sk-ssh|sk-ecdsa)-\\S+ AAAA");
@@ -37,8 +39,12 @@ final class KeyText {
     private static final Pattern CERTIFICATE = Pattern.compile("-----BEGIN (TRUSTED )?CERTIFICATE");
     /** Those of hardware tokens: the file only says which token has the key (OpenSSH, PROTOCOL.u2f). */
     static final List<String> TOKENS = List.of("sk-ssh-ed25519@openssh.com", "sk-ecdsa-sha2-nistp256@openssh.com");
+
     private static final String OPENSSH = "-----BEGIN OPENSSH PRIVATE KEY-----";
-    /** Characters of OpenSSH's form in which its public half begins and the private one does not yet (OpenSSH, PROTOCOL.key). */
+    /**
+     * Characters of OpenSSH's form in which its public half begins and the private one does not yet (OpenSSH,
+     * PROTOCOL.key).
+     */
     private static final int PUBLIC_PART = 200;
 
     /** Characters that hold the longest name of a kind of key, and more. */
@@ -99,7 +105,9 @@ final class KeyText {
         return at;
     }
 
-    /** Of its first line, which tells what it is. The next one may be secret, and a string cannot be filled with zeros. */
+    /**
+     * Of its first line, which tells what it is. The next one may be secret, and a string cannot be filled with zeros.
+     */
     private static String start(byte[] text) {
         int from = begin(text);
         int to = from;
@@ -109,19 +117,26 @@ final class KeyText {
         return new String(text, from, to - from, StandardCharsets.ISO_8859_1);
     }
 
-    /** The public key in base64, where a file of OpenSSH has no more: enough for an agent that holds the private one. */
+    /**
+     * The public key in base64, where a file of OpenSSH has no more: enough for an agent that holds the private one.
+     */
     static Optional<String> publicKey(byte[] text) {
         return PUBLIC_LINE.matcher(start(text)).lookingAt()
-                ? Optional.of(new String(text, StandardCharsets.ISO_8859_1).strip().split("\\s+", -1)[1]) : Optional.empty();
+                ? Optional.of(
+                        new String(text, StandardCharsets.ISO_8859_1).strip().split("\\s+", -1)[1])
+                : Optional.empty();
     }
 
     /** Why a file that looks like a private key cannot be used. */
     static String refused(byte[] text, Exception cause) {
         if (start(text).startsWith(OPENSSH)) {
             int from = begin(text);
-            String start = new String(text, from, Math.min(text.length - from, PUBLIC_PART), StandardCharsets.ISO_8859_1);
+            String start =
+                    new String(text, from, Math.min(text.length - from, PUBLIC_PART), StandardCharsets.ISO_8859_1);
             String base64 = start.substring(OPENSSH.length()).replaceAll("[^A-Za-z0-9+/]", "");
-            String inside = new String(Base64.getDecoder().decode(base64.substring(0, base64.length() / 4 * 4)), StandardCharsets.ISO_8859_1);
+            String inside = new String(
+                    Base64.getDecoder().decode(base64.substring(0, base64.length() / 4 * 4)),
+                    StandardCharsets.ISO_8859_1);
             if (TOKENS.stream().anyMatch(inside::contains)) {
                 return "token";
             }
@@ -130,12 +145,18 @@ final class KeyText {
         return String.valueOf(cause.getMessage()).endsWith("is not available") ? "lock" : "format";
     }
 
-    /** That others may read it: ssh refuses such a key (ssh(1), FILES). Where permissions are another thing, nothing is said. */
+    /**
+     * That others may read it: ssh refuses such a key (ssh(1), FILES). Where permissions are another thing, nothing is
+     * said.
+     */
     static Optional<Problem> exposed(String path) {
         try {
             Set<PosixFilePermission> modes = Files.getPosixFilePermissions(file(path));
-            return modes.stream().allMatch(OWN::contains) || isPublic(file(path)) ? Optional.empty()
-                    : Optional.of(Problem.warning(ProblemCode.SSH_KEY_EXPOSED, Map.of("path", path, "found", PosixFilePermissions.toString(modes))));
+            return modes.stream().allMatch(OWN::contains) || isPublic(file(path))
+                    ? Optional.empty()
+                    : Optional.of(Problem.warning(
+                            ProblemCode.SSH_KEY_EXPOSED,
+                            Map.of("path", path, "found", PosixFilePermissions.toString(modes))));
         } catch (IOException | InvalidPathException | UnsupportedOperationException e) {
             return Optional.empty();
         }

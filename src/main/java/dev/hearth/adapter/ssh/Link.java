@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one session to a machine: made when it is needed, made again when it was lost. Whoever asks while it is being made
- * shares that attempt and its failure, so that a wrong password is said once and not by everybody who waits.
+ * The one session to a machine: made when it is needed, made again when it was lost. Whoever asks while it is being
+ * made shares that attempt and its failure, so that a wrong password is said once and not by everybody who waits.
  */
 final class Link {
     private final SshAccess access;
@@ -65,12 +65,17 @@ final class Link {
 
     synchronized boolean up() {
         Shared<Live> last = attempt;
-        return !closed && last != null && !last.abandoned() && last.succeeded() && last.value().up();
+        return !closed
+                && last != null
+                && !last.abandoned()
+                && last.succeeded()
+                && last.value().up();
     }
 
     /**
-     * Whoever comes next gets a session of their own: on this one sudo or the login hangs, and others may wait for it there (sudo locks its records
-     * by session, sudoers_timestamp(5)). What else goes on there ends as usual, and it with the last of that.
+     * Whoever comes next gets a session of their own: on this one sudo or the login hangs, and others may wait for it
+     * there (sudo locks its records by session, sudoers_timestamp(5)). What else goes on there ends as usual, and it
+     * with the last of that.
      */
     synchronized void leave(Live stuck) {
         Shared<Live> last = attempt;
@@ -84,12 +89,16 @@ final class Link {
 
     private synchronized Shared<Live> current() throws ProblemException {
         if (closed) {
-            throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host())).detail("closed by Hearth").asException();
+            throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
+                    .detail("closed by Hearth")
+                    .asException();
         }
         Shared<Live> last = attempt;
         if (last != null && last.abandoned()) {
             var _ = last.future().thenAccept(Live::end);
-        } else if (last != null && !last.failed() && !(last.succeeded() && !last.value().up())) {
+        } else if (last != null
+                && !last.failed()
+                && !(last.succeeded() && !last.value().up())) {
             return last;
         }
         if (last != null && last.succeeded() && !last.abandoned()) {
@@ -113,7 +122,9 @@ final class Link {
     private Live logIn() throws ProblemException, InterruptedException {
         Optional<Secret> password = connector.logins().password(access);
         Refusal last = refusal;
-        if (last != null && !attended.getAsBoolean() && password.filter(last.password()::equals).isPresent()) {
+        if (last != null
+                && !attended.getAsBoolean()
+                && password.filter(last.password()::equals).isPresent()) {
             throw last.problem().asException();
         }
         try {
@@ -122,7 +133,8 @@ final class Link {
             return live;
         } catch (ProblemException e) {
             // a jump host may have refused its own
-            if (e.problem().code() == ProblemCode.SSH_AUTH_FAILED && access.host().equals(e.problem().args().get("host"))) {
+            if (e.problem().code() == ProblemCode.SSH_AUTH_FAILED
+                    && access.host().equals(e.problem().args().get("host"))) {
                 password.ifPresent(tried -> refusal = new Refusal(tried, e.problem()));
             }
             throw e;

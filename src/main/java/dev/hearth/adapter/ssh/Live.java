@@ -11,6 +11,7 @@ final class Live {
     private final Semaphore commands;
     /** Who uses it: commands, and sessions to machines behind this one. */
     private int users;
+
     private boolean left;
 
     /** @param commands how many may run at once */

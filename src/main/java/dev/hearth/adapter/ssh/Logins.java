@@ -18,7 +18,10 @@ import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 
-/** Turns the way to log in that the user chose into something to prove it with; what is missing is found before connecting. */
+/**
+ * Turns the way to log in that the user chose into something to prove it with; what is missing is found before
+ * connecting.
+ */
 final class Logins {
     private final SecretStore secrets;
     private final Agents agents;
@@ -32,16 +35,20 @@ final class Logins {
         return switch (access.login()) {
             case SshAccess.Login.KeyFile key -> new Proof.Keys(identity(key), false);
             case SshAccess.Login.Agent() -> new Proof.Keys(agent(), true);
-            case SshAccess.Login.Password ignored -> new Proof.Password(password(access)
-                    .orElseThrow(() -> Problem.blocking(
-                                    ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", access.host(), "user", access.user()))
-                            .asException()));
+            case SshAccess.Login.Password ignored ->
+                new Proof.Password(password(access)
+                        .orElseThrow(() -> Problem.blocking(
+                                        ProblemCode.SSH_PASSWORD_MISSING,
+                                        Map.of("host", access.host(), "user", access.user()))
+                                .asException()));
         };
     }
 
     /** What is typed to log in, where it is given. */
     Optional<Secret> password(SshAccess access) {
-        return access.login() instanceof SshAccess.Login.Password password ? secrets.find(password.secret()) : Optional.empty();
+        return access.login() instanceof SshAccess.Login.Password password
+                ? secrets.find(password.secret())
+                : Optional.empty();
     }
 
     Optional<Secret> sudoPassword(SshAccess access) {
@@ -49,11 +56,13 @@ final class Logins {
     }
 
     private IdentityRepository agent() throws ProblemException {
-        AgentConnector running =
-                agents.running().orElseThrow(() -> Problem.blocking(ProblemCode.SSH_AGENT_MISSING, Map.of()).asException());
+        AgentConnector running = agents.running()
+                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_AGENT_MISSING, Map.of())
+                        .asException());
         IdentityRepository identities = new AgentIdentityRepository(running);
         if (identities.getIdentities().isEmpty()) {
-            throw Problem.blocking(ProblemCode.SSH_AGENT_EMPTY, Map.of("agent", running.getName())).asException();
+            throw Problem.blocking(ProblemCode.SSH_AGENT_EMPTY, Map.of("agent", running.getName()))
+                    .asException();
         }
         return identities;
     }
@@ -88,7 +97,8 @@ final class Logins {
         }
         IdentityRepository identities = jsch.getIdentityRepository();
         // No server of today takes it (OpenSSH 7.0 release notes), and none would say why.
-        if (identities.getIdentities().stream().anyMatch(identity -> identity.getAlgName().equals("ssh-dss"))) {
+        if (identities.getIdentities().stream()
+                .anyMatch(identity -> identity.getAlgName().equals("ssh-dss"))) {
             throw KeyText.unreadable(file.path(), "dsa", null);
         }
         return identities;
@@ -96,8 +106,12 @@ final class Logins {
 
     /** That one key of the agent, as ssh does with a public key for its IdentityFile. */
     private IdentityRepository held(SshAccess.Login.KeyFile file, String publicKey) throws ProblemException {
-        Identity held = agents.running().stream().flatMap(agent -> new AgentIdentityRepository(agent).getIdentities().stream())
-                .filter(identity -> Base64.getEncoder().encodeToString(identity.getPublicKeyBlob()).equals(publicKey)).findFirst()
+        Identity held = agents.running().stream()
+                .flatMap(agent -> new AgentIdentityRepository(agent).getIdentities().stream())
+                .filter(identity -> Base64.getEncoder()
+                        .encodeToString(identity.getPublicKeyBlob())
+                        .equals(publicKey))
+                .findFirst()
                 .orElseThrow(() -> KeyText.unreadable(file.path(), "public", null));
         JSch jsch = new JSch();
         try {
@@ -115,7 +129,8 @@ final class Logins {
         Map<String, String> args = Map.of("path", file.path());
         Secret passphrase = secrets.find(file.passphrase())
                 .filter(secret -> !secret.isEmpty())
-                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, args).asException());
+                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, args)
+                        .asException());
         byte[] utf8 = passphrase.reveal();
         boolean open;
         try {

@@ -32,7 +32,8 @@ final class NothingStartedException extends Exception {
         Map<String, String> args = Map.of("host", access.host(), "user", access.user());
         Problem problem = noShell
                 ? Problem.blocking(ProblemCode.SSH_NO_SHELL, args)
-                : Problem.blocking(refused ? ProblemCode.SSH_CHANNEL_REFUSED : ProblemCode.SSH_CONNECTION_LOST, args).retry(Retry.SOON);
+                : Problem.blocking(refused ? ProblemCode.SSH_CHANNEL_REFUSED : ProblemCode.SSH_CONNECTION_LOST, args)
+                        .retry(Retry.SOON);
         return new ProblemException(problem.detail(String.valueOf(getMessage())), this);
     }
 }

@@ -51,18 +51,25 @@ public final class OpenSshDesktop implements DesktopSsh {
         try {
             SshConfig config = SshConfig.parse(text(file), new Here());
             if (config.endless()) {
-                throw Problem.blocking(ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config", "code", "endless")).asException();
+                throw Problem.blocking(
+                                ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config", "code", "endless"))
+                        .asException();
             }
             return new Configured(config.hosts(), config.unjudged());
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config")).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config"))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
     /** The socket of the agent that the configuration names for all machines. */
     Optional<Path> agent() {
         try {
-            return SshConfig.parse(text(folder.resolve("config")), new Here()).agent().map(this::place);
+            return SshConfig.parse(text(folder.resolve("config")), new Here())
+                    .agent()
+                    .map(this::place);
         } catch (IOException | InvalidPathException e) {
             JschLog.LOG.debug("no SSH agent is configured", e);
             return Optional.empty();
@@ -87,7 +94,10 @@ public final class OpenSshDesktop implements DesktopSsh {
 
     private static String fingerprint(byte[] blob) {
         try {
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(MessageDigest.getInstance("SHA-256").digest(blob));
+            return "SHA256:"
+                    + Base64.getEncoder()
+                            .withoutPadding()
+                            .encodeToString(MessageDigest.getInstance("SHA-256").digest(blob));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-256", e);
         }
@@ -112,13 +122,14 @@ public final class OpenSshDesktop implements DesktopSsh {
         @Override
         public Optional<String> local(char token) {
             try {
-                return Optional.of(switch (token) {
-                    case 'u' -> System.getProperty("user.name");
-                    // Java does not tell whose process this is; a home is its owner's.
-                    case 'i' -> String.valueOf(Files.getAttribute(home, "unix:uid"));
-                    case 'l' -> InetAddress.getLocalHost().getHostName();
-                    default -> throw new IllegalArgumentException("%" + token);
-                });
+                return Optional.of(
+                        switch (token) {
+                            case 'u' -> System.getProperty("user.name");
+                            // Java does not tell whose process this is; a home is its owner's.
+                            case 'i' -> String.valueOf(Files.getAttribute(home, "unix:uid"));
+                            case 'l' -> InetAddress.getLocalHost().getHostName();
+                            default -> throw new IllegalArgumentException("%" + token);
+                        });
             } catch (IOException | UnsupportedOperationException e) {
                 JschLog.LOG.debug("not known of this computer: %{}", token, e);
                 return Optional.empty();
@@ -161,7 +172,10 @@ public final class OpenSshDesktop implements DesktopSsh {
                     next.add(one.resolve(part));
                 } else if (Files.isDirectory(one)) {
                     try (DirectoryStream<Path> found = Files.newDirectoryStream(one, part.toString())) {
-                        StreamSupport.stream(found.spliterator(), false).filter(path -> !path.getFileName().toString().startsWith(".")).sorted().forEach(next::add);
+                        StreamSupport.stream(found.spliterator(), false)
+                                .filter(path -> !path.getFileName().toString().startsWith("."))
+                                .sorted()
+                                .forEach(next::add);
                     }
                 }
             }

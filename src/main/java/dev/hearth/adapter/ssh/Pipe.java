@@ -10,8 +10,8 @@ import java.util.Deque;
 
 /**
  * Bytes from one thread to another, with a time limit for the reader. The writer never waits: it is the jump host's one
- * reading thread, and the reader here may be waiting for that thread to let it write. What can pile up is bounded by how
- * fast the reader deciphers, which is as fast as the writer does.
+ * reading thread, and the reader here may be waiting for that thread to let it write. What can pile up is bounded by
+ * how fast the reader deciphers, which is as fast as the writer does.
  */
 final class Pipe extends InputStream {
     private final Deque<byte[]> chunks = new ArrayDeque<>();

@@ -38,7 +38,9 @@ sealed interface Proof {
         }
     }
 
-    /** A password, said once: a second try with the same one would only count against the user (fail2ban, pam_faillock). */
+    /**
+     * A password, said once: a second try with the same one would only count against the user (fail2ban, pam_faillock).
+     */
     record Password(Secret secret) implements Proof {
         @Override
         public String methods() {
@@ -55,7 +57,9 @@ sealed interface Proof {
         }
     }
 
-    /** Answers the first hidden prompt, in whatever language it is asked; a code or a new password is not ours to give. */
+    /**
+     * Answers the first hidden prompt, in whatever language it is asked; a code or a new password is not ours to give.
+     */
     final class OneAnswer implements UserInfo, UIKeyboardInteractive {
         private final Secret secret;
         private boolean said;

@@ -7,8 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Work on a thread of its own, because jsch swallows interrupts; several may wait for it, and each can stop waiting. When the
- * last one has stopped, the work is given up: its thread is virtual, so that an interrupt closes the socket that it waits for.
+ * Work on a thread of its own, because jsch swallows interrupts; several may wait for it, and each can stop waiting.
+ * When the last one has stopped, the work is given up: its thread is virtual, so that an interrupt closes the socket
+ * that it waits for.
  */
 final class Shared<T> {
     private final CompletableFuture<T> result = new CompletableFuture<>();

@@ -15,12 +15,25 @@ import java.time.Duration;
  * @param upload after which an upload is ended
  */
 public record SshSettings(
-        Duration connect, Duration handshake, Duration keepAlive, int keepAliveMisses, int handshakes, int channels, int outputLimit,
+        Duration connect,
+        Duration handshake,
+        Duration keepAlive,
+        int keepAliveMisses,
+        int handshakes,
+        int channels,
+        int outputLimit,
         Duration upload) {
 
     public static SshSettings usual() {
         return new SshSettings(
-                Duration.ofSeconds(10), Duration.ofSeconds(30), Duration.ofSeconds(5), 3, 8, 8, 8 << 20, Duration.ofMinutes(30));
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(5),
+                3,
+                8,
+                8,
+                8 << 20,
+                Duration.ofMinutes(30));
     }
 
     /** How long a write may stand still: as long as it takes to miss the signs of life. */

@@ -11,9 +11,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of one machine's sudo. A password that was refused is not tried again for a while, nor as long as nobody waits for the answer,
- * and until one was accepted only one command at a time tries: eight steps with the same wrong password would lock the account (pam_faillock
- * locks at three).
+ * What is known of one machine's sudo. A password that was refused is not tried again for a while, nor as long as
+ * nobody waits for the answer, and until one was accepted only one command at a time tries: eight steps with the same
+ * wrong password would lock the account (pam_faillock locks at three).
  */
 final class SudoMemory {
     /** Long enough for all that runs at once to hear of it; short enough for a person who mended it on the machine. */

@@ -21,7 +21,9 @@ final class SudoRefusal {
         String said = ended.said();
         Map<String, String> who = Map.of("host", access.host(), "user", access.user());
         Problem problem = Problem.blocking(code(ended, said, hadPassword), who).detail(said);
-        return problem.code() == ProblemCode.SUDO_PASSWORD_MISSING && access.sudoPassword() == null ? problem.with("code", "unasked") : problem;
+        return problem.code() == ProblemCode.SUDO_PASSWORD_MISSING && access.sudoPassword() == null
+                ? problem.with("code", "unasked")
+                : problem;
     }
 
     private static ProblemCode code(Conversation.Ended ended, String said, boolean hadPassword) {

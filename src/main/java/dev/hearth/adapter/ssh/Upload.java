@@ -27,8 +27,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts a file on a machine by one command as root: room is looked for, the bytes go to a name beside the target, are written
- * out to the disk, summed and renamed. Whatever happens before the rename leaves the target as it was (ADR 0017).
+ * Puts a file on a machine by one command as root: room is looked for, the bytes go to a name beside the target, are
+ * written out to the disk, summed and renamed. Whatever happens before the rename leaves the target as it was (ADR
+ * 0017).
  */
 final class Upload {
     private static final int CHUNK = 32 << 10;
@@ -36,12 +37,14 @@ final class Upload {
     private static final int CORRUPT = 71;
     /** What the C library says for ENOSPC and EDQUOT. */
     private static final Pattern FULL = Pattern.compile("No space left on device|[Dd]isk quota exceeded");
+
     private static final Pattern FREE = Pattern.compile("free=(\\d+)");
 
     /**
-     * $1 target, $2 mode, $3 sum, $4 bytes. sync FILE is fsync (coreutils 8.24, busybox); an older one syncs everything. The
-     * disk writes while the sum is taken; OpenSSL takes it by the processor's own instructions, which Debian 12's sha256sum does not: four times
-     * as fast. A temporary file that a power cut left behind is removed by the next upload, when it is an hour old.
+     * $1 target, $2 mode, $3 sum, $4 bytes. sync FILE is fsync (coreutils 8.24, busybox); an older one syncs
+     * everything. The disk writes while the sum is taken; OpenSSL takes it by the processor's own instructions, which
+     * Debian 12's sha256sum does not: four times as fast. A temporary file that a power cut left behind is removed by
+     * the next upload, when it is an hour old.
      */
     private static final String RECEIVE = """
             target=$1 mode=$2 sum=$3 size=$4
@@ -79,7 +82,8 @@ final class Upload {
         this.limit = limit;
     }
 
-    void send(Path source, String target, String mode, String sha256, Transfer transfer) throws ProblemException, InterruptedException {
+    void send(Path source, String target, String mode, String sha256, Transfer transfer)
+            throws ProblemException, InterruptedException {
         long size = size(source);
         RemoteCommand command = RemoteCommand.script(
                         "upload", RECEIVE, target, mode, sha256.toLowerCase(Locale.ROOT), Long.toString(size))
@@ -92,7 +96,9 @@ final class Upload {
             throw unreadable(source, e);
         }
         if (result.exitCode() == CORRUPT && !sound(source, sha256)) {
-            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString())).detail(result.stdout().strip()).asException();
+            throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString()))
+                    .detail(result.stdout().strip())
+                    .asException();
         }
         if (!result.ok()) {
             throw problem(result, target, size).asException();
@@ -114,8 +120,8 @@ final class Upload {
     }
 
     /**
-     * Reads the file whole once more. Who keeps downloads trusts a large one by its size and time: one that went bad on the disk gets another
-     * time, so that it is read there too, and downloaded again.
+     * Reads the file whole once more. Who keeps downloads trusts a large one by its size and time: one that went bad on
+     * the disk gets another time, so that it is read there too, and downloaded again.
      */
     private static boolean sound(Path source, String sha256) throws ProblemException {
         MessageDigest digest = KnownSums.sha256();
@@ -142,11 +148,13 @@ final class Upload {
             Matcher free = FREE.matcher(result.stdout());
             long bytes = free.find() ? Long.parseLong(free.group(1)) * 1024 : 0;
             return Problem.blocking(
-                            ProblemCode.DISK_FULL, Map.of("host", name, "path", target, "needed", mebibytes(size), "free", mebibytes(bytes)))
+                            ProblemCode.DISK_FULL,
+                            Map.of("host", name, "path", target, "needed", mebibytes(size), "free", mebibytes(bytes)))
                     .detail(result.stderr().strip());
         }
         return Problem.blocking(
-                        ProblemCode.COMMAND_FAILED, Map.of("host", name, "command", "upload", "code", Integer.toString(result.exitCode())))
+                        ProblemCode.COMMAND_FAILED,
+                        Map.of("host", name, "command", "upload", "code", Integer.toString(result.exitCode())))
                 .detail(result.stderr().strip());
     }
 
@@ -164,6 +172,8 @@ final class Upload {
 
     private static ProblemException unreadable(Path source, Exception e) {
         return new ProblemException(
-                Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source.toString())).detail(e.toString()), e);
+                Problem.blocking(ProblemCode.UPLOAD_SOURCE_UNREADABLE, Map.of("path", source.toString()))
+                        .detail(e.toString()),
+                e);
     }
 }

@@ -16,8 +16,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The byte stream under one session. It knows what jsch does not tell: whether there was a connection at all, what the other
- * side said first, and since when a write stands still. It can be cut at any moment, by any thread.
+ * The byte stream under one session. It knows what jsch does not tell: whether there was a connection at all, what the
+ * other side said first, and since when a write stands still. It can be cut at any moment, by any thread.
  */
 final class Wire implements SocketFactory {
     private static final int GREETING = 512;
@@ -26,6 +26,7 @@ final class Wire implements SocketFactory {
     private volatile boolean established;
     /** Nanoseconds that the other side may still take until the session is made. */
     private long patience;
+
     private volatile @Nullable Socket socket;
     private volatile boolean cut;
     private volatile boolean ended;
@@ -35,8 +36,8 @@ final class Wire implements SocketFactory {
     private final ByteArrayOutputStream greeting = new ByteArrayOutputStream();
 
     /**
-     * @param handshake how long all answers may take together until {@link #established} is called; what passes between them is ours, or the
-     *     user's, whom an agent may ask for a touch or a word
+     * @param handshake how long all answers may take together until {@link #established} is called; what passes between
+     *     them is ours, or the user's, whom an agent may ask for a touch or a word
      */
     Wire(Dial dial, Duration handshake) {
         this.dial = dial;
@@ -81,7 +82,8 @@ final class Wire implements SocketFactory {
     /** The first bytes that came, as text; control characters as dots. */
     String greeting() {
         synchronized (greeting) {
-            return Printable.of(greeting.toString(StandardCharsets.ISO_8859_1).strip()).replaceAll("[\n\t]+", ".");
+            return Printable.of(greeting.toString(StandardCharsets.ISO_8859_1).strip())
+                    .replaceAll("[\n\t]+", ".");
         }
     }
 
@@ -91,7 +93,10 @@ final class Wire implements SocketFactory {
         return since != 0 && System.nanoTime() - since > limit.toNanos();
     }
 
-    /** Ends it under jsch's feet: whoever reads or writes fails at once. Session.disconnect alone could wait for a stuck write. */
+    /**
+     * Ends it under jsch's feet: whoever reads or writes fails at once. Session.disconnect alone could wait for a stuck
+     * write.
+     */
     void cut() {
         cut = true;
         Socket open = socket;

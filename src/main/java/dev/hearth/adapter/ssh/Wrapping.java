@@ -7,12 +7,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What is put around a command: the mark that says it runs, a plain environment, its time limit on the machine, and sudo. */
+/**
+ * What is put around a command: the mark that says it runs, a plain environment, its time limit on the machine, and
+ * sudo.
+ */
 final class Wrapping {
     /**
-     * $1 the mark, $2 seconds, then the command. On the machine too it is ended after its time, or a connection that is lost
-     * would leave it running for ever. LC_ALL=C so that what tools say can be read by programs; the folders of the system's
-     * own tools, because Debian's sshd leaves them out for users.
+     * $1 the mark, $2 seconds, then the command. On the machine too it is ended after its time, or a connection that is
+     * lost would leave it running for ever. LC_ALL=C so that what tools say can be read by programs; the folders of the
+     * system's own tools, because Debian's sshd leaves them out for users.
      */
     private static final String START = """
             printf %s "$1"
@@ -49,7 +52,13 @@ final class Wrapping {
     }
 
     private static List<String> started(List<String> words, Marks marks, Duration limit) {
-        List<String> all = new ArrayList<>(List.of("sh", "-c", START, "hearth", marks.started(), Long.toString(limit.plus(GRACE).toSeconds())));
+        List<String> all = new ArrayList<>(List.of(
+                "sh",
+                "-c",
+                START,
+                "hearth",
+                marks.started(),
+                Long.toString(limit.plus(GRACE).toSeconds())));
         all.addAll(words);
         return all;
     }

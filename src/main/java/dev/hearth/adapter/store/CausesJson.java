@@ -12,14 +12,15 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What was found behind failures, as a line of JSON beside those of {@link EventJson}; no run has such an event, because it is looked for after the
- * end.
+ * What was found behind failures, as a line of JSON beside those of {@link EventJson}; no run has such an event,
+ * because it is looked for after the end.
  */
 public final class CausesJson {
     private final ObjectMapper mapper = new ObjectMapper();
 
     /**
-     * {@code {"at":"…","event":"likely-causes","steps":["node2/join-server"],"causes":[{"id":"node2/net.fw",…}]}}, without its end.
+     * {@code {"at":"…","event":"likely-causes","steps":["node2/join-server"],"causes":[{"id":"node2/net.fw",…}]}},
+     * without its end.
      *
      * @param steps that have failed by these causes
      * @param causes the most likely first
@@ -38,7 +39,11 @@ public final class CausesJson {
 
     private ObjectNode cause(Finding cause) {
         ObjectNode json = mapper.createObjectNode();
-        json.put("id", cause.id()).put("check", cause.check()).put("node", cause.node()).put("status", Parts.word(cause.status())).put("found", cause.found());
+        json.put("id", cause.id())
+                .put("check", cause.check())
+                .put("node", cause.node())
+                .put("status", Parts.word(cause.status()))
+                .put("found", cause.found());
         if (cause.problem() != null) {
             json.set("problem", Parts.problem(mapper, cause.problem()));
         }

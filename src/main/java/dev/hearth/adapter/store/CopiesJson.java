@@ -12,11 +12,22 @@ import java.time.Instant;
 public final class CopiesJson {
     private final ObjectMapper mapper = new ObjectMapper();
 
-    /** {@code {"at":"…","event":"copies","what":"postgres","lines":[{"path":"apps/db.yaml","line":5,"before":"instances: 2","after":"instances: 3"}]}}. */
+    /**
+     * {@code {"at":"…","event":"copies","what":"postgres","lines":[{"path":"apps/db.yaml","line":5,"before":"instances:
+     * 2","after":"instances: 3"}]}}.
+     */
     public String line(Instant at, MoreCopies offer) {
         ObjectNode json = mapper.createObjectNode();
-        ArrayNode lines = json.put("at", at.toString()).put("event", "copies").put("what", offer.what().id()).putArray("lines");
-        offer.lines().forEach(line -> lines.addObject().put("path", line.path()).put("line", line.number()).put("before", line.before().strip()).put("after", line.after().strip()));
+        ArrayNode lines = json.put("at", at.toString())
+                .put("event", "copies")
+                .put("what", offer.what().id())
+                .putArray("lines");
+        offer.lines()
+                .forEach(line -> lines.addObject()
+                        .put("path", line.path())
+                        .put("line", line.number())
+                        .put("before", line.before().strip())
+                        .put("after", line.after().strip()));
         try {
             return mapper.writeValueAsString(json);
         } catch (JsonProcessingException e) {

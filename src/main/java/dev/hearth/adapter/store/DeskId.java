@@ -29,7 +29,10 @@ public final class DeskId {
             AtomicFile.replace(file, (made + "\n").getBytes(StandardCharsets.UTF_8));
             return made;
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 

@@ -27,11 +27,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal in a file: lines of JSON, only ever appended to, the owner's alone. Several runs may follow one another in it; only
- * one at a time may write.
+ * A journal in a file: lines of JSON, only ever appended to, the owner's alone. Several runs may follow one another in
+ * it; only one at a time may write.
  *
- * <p>A line without its end is what a crash or a full disk leaves of an entry; it is passed over when reading and cut off when
- * the file is opened for writing.
+ * <p>A line without its end is what a crash or a full disk leaves of an entry; it is passed over when reading and cut
+ * off when the file is opened for writing.
  */
 public final class FileJournal implements Journal, AutoCloseable {
     /** Beyond any content, so that on Windows, where locks bind readers too, the file stays readable. */
@@ -68,7 +68,8 @@ public final class FileJournal implements Journal, AutoCloseable {
             channel = channel(file);
             if (!locked(channel)) {
                 channel.close();
-                throw Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", file.toString())).asException();
+                throw Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", file.toString()))
+                        .asException();
             }
             long end = endOfLastLine(channel);
             channel.truncate(end).position(end);
@@ -90,7 +91,8 @@ public final class FileJournal implements Journal, AutoCloseable {
 
     /** As {@link #contents}, without the progress within steps, which is most of a journal and is over. */
     public static List<Entry> past(Path file) throws ProblemException {
-        return contents(file, line -> !line.contains("\"event\":\"step-progress\"")).entries();
+        return contents(file, line -> !line.contains("\"event\":\"step-progress\""))
+                .entries();
     }
 
     private static Contents contents(Path file, Predicate<String> counts) throws ProblemException {
@@ -102,7 +104,9 @@ public final class FileJournal implements Journal, AutoCloseable {
             return contents(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), counts);
         } catch (IOException e) {
             throw new ProblemException(
-                    Problem.blocking(ProblemCode.JOURNAL_UNREADABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+                    Problem.blocking(ProblemCode.JOURNAL_UNREADABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
@@ -187,7 +191,8 @@ public final class FileJournal implements Journal, AutoCloseable {
             throw new IOException(file + " is no file");
         }
         AtomicFile.folders(folder);
-        Set<StandardOpenOption> options = Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        Set<StandardOpenOption> options =
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         boolean made = !Files.exists(whole);
         FileChannel channel = AtomicFile.posix(whole)
                 ? FileChannel.open(whole, options, PosixFilePermissions.asFileAttribute(AtomicFile.OWNER_ONLY))
@@ -233,6 +238,8 @@ public final class FileJournal implements Journal, AutoCloseable {
 
     private static ProblemException unwritable(Path file, IOException cause) {
         return new ProblemException(
-                Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", file.toString())).detail(cause.toString()), cause);
+                Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", file.toString()))
+                        .detail(cause.toString()),
+                cause);
     }
 }

@@ -22,11 +22,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The user's kubeconfig. What is not ours stays as it is: other entries, keys that we do not know, the order, the way texts are
- * quoted, comments (those at the end of a nested block may move by a line). Messages name the file and never quote it.
+ * The user's kubeconfig. What is not ours stays as it is: other entries, keys that we do not know, the order, the way
+ * texts are quoted, comments (those at the end of a nested block may move by a line). Messages name the file and never
+ * quote it.
  */
 public final class FileKubeconfigs implements Kubeconfigs {
-    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
     private final Path file;
     private final Clock clock;
 
@@ -40,7 +42,10 @@ public final class FileKubeconfigs implements Kubeconfigs {
 
     FileKubeconfigs(Map<String, String> env, Path home, Clock clock) {
         this.file = Arrays.stream(env.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
-                .filter(part -> !part.isBlank()).findFirst().map(Path::of).orElse(home.resolve(".kube").resolve("config"));
+                .filter(part -> !part.isBlank())
+                .findFirst()
+                .map(Path::of)
+                .orElse(home.resolve(".kube").resolve("config"));
         this.clock = clock;
     }
 
@@ -66,7 +71,9 @@ public final class FileKubeconfigs implements Kubeconfigs {
             return backup;
         } catch (IOException e) {
             throw new ProblemException(
-                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", place.toString())).detail(e.toString()), e);
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", place.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
@@ -76,7 +83,10 @@ public final class FileKubeconfigs implements Kubeconfigs {
             try {
                 backup(place);
             } catch (IOException e) {
-                throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", place.toString())).detail(e.toString()), e);
+                throw new ProblemException(
+                        Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", place.toString()))
+                                .detail(e.toString()),
+                        e);
             }
             delete(place);
         }
@@ -100,7 +110,10 @@ public final class FileKubeconfigs implements Kubeconfigs {
         } catch (YamlFault e) {
             throw unreadable(place.toString(), e).asException();
         } catch (IOException e) {
-            throw new ProblemException(unreadable(place.toString(), new YamlFault("", null)).detail(e.getClass().getSimpleName()), e);
+            throw new ProblemException(
+                    unreadable(place.toString(), new YamlFault("", null))
+                            .detail(e.getClass().getSimpleName()),
+                    e);
         }
     }
 

@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
 /**
- * A folder for each cluster, with its draft in {@code draft.yaml} (a plan file), the time of its last good run in {@code built}, and
- * how it was found last in {@code looked}.
+ * A folder for each cluster, with its draft in {@code draft.yaml} (a plan file), the time of its last good run in
+ * {@code built}, and how it was found last in {@code looked}.
  */
 public final class FolderClusterStore implements ClusterStore {
     private static final Logger LOG = LoggerFactory.getLogger(FolderClusterStore.class);
@@ -44,7 +44,9 @@ public final class FolderClusterStore implements ClusterStore {
     private static final String LOOKED = "looked";
     /** What is there once a run was begun: see {@link #folder}. */
     private static final List<String> RAN = List.of(BUILT, "journal.jsonl", "kubeconfig");
-    private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
+
+    private static final DateTimeFormatter STAMP =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
     private final Path root;
     private final Clock clock;
     private final List<Problem> unread = new CopyOnWriteArrayList<>();
@@ -80,7 +82,12 @@ public final class FolderClusterStore implements ClusterStore {
                 Files.move(folder, wanted, StandardCopyOption.ATOMIC_MOVE);
                 return saved(wanted);
             }
-            return Optional.of(new Saved(read.name(), Files.getLastModifiedTime(draft).toInstant(), builtAt(folder), read.nodes().size(), looked(folder)));
+            return Optional.of(new Saved(
+                    read.name(),
+                    Files.getLastModifiedTime(draft).toInstant(),
+                    builtAt(folder),
+                    read.nodes().size(),
+                    looked(folder)));
         } catch (ProblemException e) {
             return Optional.empty();
         } catch (IOException e) {
@@ -127,7 +134,8 @@ public final class FolderClusterStore implements ClusterStore {
             save(draft);
             return;
         } else if (RAN.stream().anyMatch(file -> Files.exists(old.resolve(file)))) {
-            throw Problem.blocking(ProblemCode.CLUSTER_NAME_FIXED, Map.of("found", draft.name(), "kept", from)).asException();
+            throw Problem.blocking(ProblemCode.CLUSTER_NAME_FIXED, Map.of("found", draft.name(), "kept", from))
+                    .asException();
         } else if (Files.exists(wanted.resolve(DRAFT))) {
             throw taken(draft);
         }
@@ -151,7 +159,10 @@ public final class FolderClusterStore implements ClusterStore {
     }
 
     private static ProblemException taken(ClusterDraft draft) {
-        return Problem.blocking(ProblemCode.STORE_NAME_TAKEN, Map.of("found", draft.name().strip())).asException();
+        return Problem.blocking(
+                        ProblemCode.STORE_NAME_TAKEN,
+                        Map.of("found", draft.name().strip()))
+                .asException();
     }
 
     @Override
@@ -162,9 +173,12 @@ public final class FolderClusterStore implements ClusterStore {
     @Override
     public void looked(String name, LastLook look) {
         Path folder = place(name);
-        if (Files.exists(folder.resolve(BUILT)) && looked(folder).filter(before -> !look.isNews(before)).isEmpty()) {
+        if (Files.exists(folder.resolve(BUILT))
+                && looked(folder).filter(before -> !look.isNews(before)).isEmpty()) {
             try {
-                write(folder.resolve(LOOKED), look.at() + " " + look.level() + " " + look.voting() + "/" + look.servers() + "\n");
+                write(
+                        folder.resolve(LOOKED),
+                        look.at() + " " + look.level() + " " + look.voting() + "/" + look.servers() + "\n");
             } catch (ProblemException e) {
                 LOG.info("how {} was found is not remembered: {}", name, e.getMessage());
             }
@@ -204,7 +218,9 @@ public final class FolderClusterStore implements ClusterStore {
             return List.of();
         }
         try (Stream<Path> entries = Files.list(root)) {
-            return entries.filter(folder -> Files.exists(folder.resolve(DRAFT))).sorted().toList();
+            return entries.filter(folder -> Files.exists(folder.resolve(DRAFT)))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw unwritable(root, e);
         }
@@ -225,8 +241,9 @@ public final class FolderClusterStore implements ClusterStore {
     private void refuseNewer(Path file, MappingNode tree) throws ProblemException {
         String schema = PlanReader.schema(tree);
         if (PlanReader.newer(schema)) {
-            throw note(Problem.blocking(ProblemCode.STORE_NEWER, Map.of(
-                    "path", file.toString(), "found", schema, "required", String.valueOf(PlanKeys.SCHEMA))));
+            throw note(Problem.blocking(
+                    ProblemCode.STORE_NEWER,
+                    Map.of("path", file.toString(), "found", schema, "required", String.valueOf(PlanKeys.SCHEMA))));
         }
     }
 
@@ -250,7 +267,8 @@ public final class FolderClusterStore implements ClusterStore {
     }
 
     private static ProblemException missing(Path file) {
-        return Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", file.toString())).asException();
+        return Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", file.toString()))
+                .asException();
     }
 
     /** Moved, not copied: the next save must not be taken for the damaged one. */
@@ -261,7 +279,9 @@ public final class FolderClusterStore implements ClusterStore {
         } catch (IOException e) {
             throw unwritable(file, e);
         }
-        return note(Problem.blocking(ProblemCode.STORE_CORRUPT, Map.of("path", file.toString(), "kept", kept.toString())).detail(found));
+        return note(
+                Problem.blocking(ProblemCode.STORE_CORRUPT, Map.of("path", file.toString(), "kept", kept.toString()))
+                        .detail(found));
     }
 
     private ProblemException note(Problem problem) {
@@ -281,7 +301,8 @@ public final class FolderClusterStore implements ClusterStore {
 
     private static Optional<Instant> builtAt(Path folder) throws IOException {
         try {
-            return Optional.of(Instant.parse(Files.readString(folder.resolve(BUILT)).strip()));
+            return Optional.of(
+                    Instant.parse(Files.readString(folder.resolve(BUILT)).strip()));
         } catch (NoSuchFileException | DateTimeException e) {
             return Optional.empty();
         }
@@ -291,7 +312,11 @@ public final class FolderClusterStore implements ClusterStore {
     private static Optional<LastLook> looked(Path folder) {
         try {
             String[] words = Files.readString(folder.resolve(LOOKED)).strip().split("[ /]", -1);
-            return Optional.of(new LastLook(Instant.parse(words[0]), Health.Level.valueOf(words[1]), Integer.parseInt(words[2]), Integer.parseInt(words[3])));
+            return Optional.of(new LastLook(
+                    Instant.parse(words[0]),
+                    Health.Level.valueOf(words[1]),
+                    Integer.parseInt(words[2]),
+                    Integer.parseInt(words[3])));
         } catch (IOException | DateTimeException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Optional.empty();
         }
@@ -299,6 +324,8 @@ public final class FolderClusterStore implements ClusterStore {
 
     private static ProblemException unwritable(Path path, IOException cause) {
         return new ProblemException(
-                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString())).detail(cause.toString()), cause);
+                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
+                        .detail(cause.toString()),
+                cause);
     }
 }

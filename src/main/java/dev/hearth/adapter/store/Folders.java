@@ -25,15 +25,23 @@ public record Folders(Path config, Path data, Path cache, Path state) {
     public static Folders of(String os, Map<String, String> env, Path home) {
         String system = os.toLowerCase(Locale.ROOT);
         if (system.startsWith("windows")) {
-            Path roaming = given(env, "APPDATA").orElse(home.resolve("AppData").resolve("Roaming")).resolve("Hearth");
-            Path local = given(env, "LOCALAPPDATA").orElse(home.resolve("AppData").resolve("Local")).resolve("Hearth");
-            return new Folders(roaming.resolve("Config"), roaming.resolve("Data"), local.resolve("Cache"), local.resolve("State"));
+            Path roaming = given(env, "APPDATA")
+                    .orElse(home.resolve("AppData").resolve("Roaming"))
+                    .resolve("Hearth");
+            Path local = given(env, "LOCALAPPDATA")
+                    .orElse(home.resolve("AppData").resolve("Local"))
+                    .resolve("Hearth");
+            return new Folders(
+                    roaming.resolve("Config"), roaming.resolve("Data"), local.resolve("Cache"), local.resolve("State"));
         }
         if (system.startsWith("mac")) {
             Path library = home.resolve("Library");
             Path support = library.resolve("Application Support").resolve("Hearth");
             return new Folders(
-                    support.resolve("Config"), support.resolve("Data"), library.resolve("Caches").resolve("Hearth"), library.resolve("Logs").resolve("Hearth"));
+                    support.resolve("Config"),
+                    support.resolve("Data"),
+                    library.resolve("Caches").resolve("Hearth"),
+                    library.resolve("Logs").resolve("Hearth"));
         }
         return new Folders(
                 xdg(env, "XDG_CONFIG_HOME", home.resolve(".config")),
@@ -57,12 +65,17 @@ public record Folders(Path config, Path data, Path cache, Path state) {
         return data.resolve("clusters");
     }
 
-    /** "All paths set in these environment variables must be absolute. [...] relative paths should be ignored" (the specification). */
+    /**
+     * "All paths set in these environment variables must be absolute. [...] relative paths should be ignored" (the
+     * specification).
+     */
     private static Path xdg(Map<String, String> env, String name, Path otherwise) {
         return given(env, name).filter(Path::isAbsolute).orElse(otherwise).resolve("hearth");
     }
 
     private static Optional<Path> given(Map<String, String> env, String name) {
-        return Optional.ofNullable(env.get(name)).filter(text -> !text.isBlank()).map(Path::of);
+        return Optional.ofNullable(env.get(name))
+                .filter(text -> !text.isBlank())
+                .map(Path::of);
     }
 }

@@ -16,18 +16,32 @@ public final class HealthJson {
     /**
      * {@code {"at":"…","event":"health","level":"degraded","api":true,"pages":true,"servers":3,"voting":2,"may-fail":0,"away":["node2"],"workloads":{…}}}.
      *
-     * {@code "certificate-ends":"2027-03-01"} is there when that of the pages was not renewed in time, {@code "k3s-certificates-end"} when k3s's own end soon.
+     * <p>{@code "certificate-ends":"2027-03-01"} is there when that of the pages was not renewed in time,
+     * {@code "k3s-certificates-end"} when k3s's own end soon.
      *
      * @param asPlanned whether everything that was looked at is as planned
      */
     public String line(Instant at, Health health, boolean asPlanned) {
         ObjectNode json = mapper.createObjectNode();
-        json.put("at", at.toString()).put("event", "health").put("level", Parts.word(health.level(asPlanned))).put("api", health.answers()).put("pages", health.served())
-                .put("servers", health.servers().servers()).put("voting", health.voting()).put("may-fail", Math.max(0, health.spare()));
+        json.put("at", at.toString())
+                .put("event", "health")
+                .put("level", Parts.word(health.level(asPlanned)))
+                .put("api", health.answers())
+                .put("pages", health.served())
+                .put("servers", health.servers().servers())
+                .put("voting", health.voting())
+                .put("may-fail", Math.max(0, health.spare()));
         new TreeSet<>(health.away()).forEach(json.putArray("away")::add);
         ObjectNode workloads = json.putObject("workloads");
-        new TreeMap<>(health.workloads()).forEach((component, found) -> workloads.putObject(component).put("ready", found.ready()).put("all", found.all()));
-        new TreeMap<>(health.ending()).forEach((certificate, end) -> json.put(certificate == Health.Certificate.PAGES ? "certificate-ends" : "k3s-certificates-end", end.toString()));
+        new TreeMap<>(health.workloads())
+                .forEach((component, found) -> workloads
+                        .putObject(component)
+                        .put("ready", found.ready())
+                        .put("all", found.all()));
+        new TreeMap<>(health.ending())
+                .forEach((certificate, end) -> json.put(
+                        certificate == Health.Certificate.PAGES ? "certificate-ends" : "k3s-certificates-end",
+                        end.toString()));
         try {
             return mapper.writeValueAsString(json);
         } catch (JsonProcessingException e) {

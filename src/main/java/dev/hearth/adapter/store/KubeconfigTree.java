@@ -31,7 +31,10 @@ final class KubeconfigTree {
         }
     }
 
-    /** @throws YamlFault when it is no YAML mapping, says that it is of another kind, or its lists are none; an empty text is empty */
+    /**
+     * @throws YamlFault when it is no YAML mapping, says that it is of another kind, or its lists are none; an empty
+     *     text is empty
+     */
     static KubeconfigTree parse(String text) throws YamlFault {
         if (text.lines().allMatch(line -> line.isBlank() || line.strip().startsWith("#"))) {
             return parse(SKELETON + text);
@@ -42,14 +45,17 @@ final class KubeconfigTree {
             throw new YamlFault("kind", tree.root.getStartMark());
         }
         // A file that names none of these is some other YAML, and not ours to add to.
-        boolean known = List.of("apiVersion", "kind", "clusters", "users", "contexts").stream().anyMatch(key -> value(tree.root, key) != null);
+        boolean known = List.of("apiVersion", "kind", "clusters", "users", "contexts").stream()
+                .anyMatch(key -> value(tree.root, key) != null);
         if (!known) {
             throw new YamlFault("keys", tree.root.getStartMark());
         }
         for (String list : List.of("clusters", "users", "contexts")) {
             Node value = value(tree.root, list);
-            boolean fine = value == null || YamlTree.isNull(value)
-                    || (value instanceof SequenceNode items && items.getValue().stream().allMatch(MappingNode.class::isInstance));
+            boolean fine = value == null
+                    || YamlTree.isNull(value)
+                    || (value instanceof SequenceNode items
+                            && items.getValue().stream().allMatch(MappingNode.class::isInstance));
             if (!fine) {
                 throw new YamlFault(list, tree.root.getStartMark());
             }
@@ -59,7 +65,8 @@ final class KubeconfigTree {
 
     /** Whether cluster, user and context called {@code name} mean what the first ones of {@code ours} mean. */
     boolean contains(String name, KubeconfigTree ours) {
-        MappingNode context = entry("contexts", name).map(found -> part(found, "context")).orElse(null);
+        MappingNode context =
+                entry("contexts", name).map(found -> part(found, "context")).orElse(null);
         return context != null
                 && text(value(context, "cluster")).equals(name)
                 && text(value(context, "user")).equals(name)
@@ -72,7 +79,8 @@ final class KubeconfigTree {
         put("clusters", name, "cluster", ours.only("clusters", "cluster"));
         put("users", name, "user", ours.only("users", "user"));
         // people choose a namespace there
-        MappingNode context = entry("contexts", name).map(found -> part(found, "context")).orElseGet(KubeconfigTree::mapping);
+        MappingNode context =
+                entry("contexts", name).map(found -> part(found, "context")).orElseGet(KubeconfigTree::mapping);
         set(context, "cluster", scalar(name));
         set(context, "user", scalar(name));
         put("contexts", name, "context", context);
@@ -88,7 +96,8 @@ final class KubeconfigTree {
     private boolean same(String list, String part, String name, KubeconfigTree ours, List<String> keys) {
         MappingNode mine = entry(list, name).map(found -> part(found, part)).orElse(null);
         MappingNode theirs = ours.only(list, part);
-        return mine != null && keys.stream().allMatch(key -> text(value(mine, key)).equals(text(value(theirs, key))));
+        return mine != null
+                && keys.stream().allMatch(key -> text(value(mine, key)).equals(text(value(theirs, key))));
     }
 
     private void put(String list, String name, String part, MappingNode content) {
@@ -108,14 +117,19 @@ final class KubeconfigTree {
 
     /** The part of the first entry, under whatever name; an empty one when there is none. */
     private MappingNode only(String list, String part) {
-        MappingNode found = value(root, list) instanceof SequenceNode items && !items.getValue().isEmpty()
-                ? part((MappingNode) items.getValue().getFirst(), part) : null;
+        MappingNode found = value(root, list) instanceof SequenceNode items
+                        && !items.getValue().isEmpty()
+                ? part((MappingNode) items.getValue().getFirst(), part)
+                : null;
         return found == null ? mapping() : found;
     }
 
     private Optional<MappingNode> entry(String list, String name) {
         return value(root, list) instanceof SequenceNode items
-                ? items.getValue().stream().map(MappingNode.class::cast).filter(item -> text(value(item, "name")).equals(name)).findFirst()
+                ? items.getValue().stream()
+                        .map(MappingNode.class::cast)
+                        .filter(item -> text(value(item, "name")).equals(name))
+                        .findFirst()
                 : Optional.empty();
     }
 
@@ -124,7 +138,11 @@ final class KubeconfigTree {
     }
 
     private static @Nullable Node value(MappingNode mapping, String key) {
-        return mapping.getValue().stream().filter(tuple -> YamlTree.key(tuple).equals(key)).map(NodeTuple::getValueNode).findFirst().orElse(null);
+        return mapping.getValue().stream()
+                .filter(tuple -> YamlTree.key(tuple).equals(key))
+                .map(NodeTuple::getValueNode)
+                .findFirst()
+                .orElse(null);
     }
 
     private static String text(@Nullable Node node) {

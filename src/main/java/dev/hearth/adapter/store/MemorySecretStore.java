@@ -7,7 +7,10 @@ import dev.hearth.port.RememberedSecrets;
 import java.util.Map;
 import java.util.Optional;
 
-/** A secret of a node that was not given is the one for all nodes: {@code node1/sudo-password} falls back to {@code sudo-password}. */
+/**
+ * A secret of a node that was not given is the one for all nodes: {@code node1/sudo-password} falls back to
+ * {@code sudo-password}.
+ */
 public final class MemorySecretStore extends RememberedSecrets {
     public MemorySecretStore() {
         this(Map.of());

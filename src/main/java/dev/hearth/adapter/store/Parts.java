@@ -19,7 +19,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The pieces that events are made of, as JSON and back. What is missing or of another kind is an IllegalArgumentException. */
+/**
+ * The pieces that events are made of, as JSON and back. What is missing or of another kind is an
+ * IllegalArgumentException.
+ */
 final class Parts {
     private Parts() {}
 
@@ -70,14 +73,17 @@ final class Parts {
 
     static ArrayNode changes(ObjectMapper mapper, List<Change> changes) {
         ArrayNode json = mapper.createArrayNode();
-        changes.forEach(change -> json.addObject().put("verb", word(change.verb())).put("subject", change.subject()).put("place", change.place()));
+        changes.forEach(change -> json.addObject()
+                .put("verb", word(change.verb()))
+                .put("subject", change.subject())
+                .put("place", change.place()));
         return json;
     }
 
     static List<Change> changes(JsonNode json) {
         List<Change> changes = new ArrayList<>();
-        json.forEach(change -> changes.add(
-                new Change(constant(Change.Verb.class, change, "verb"), text(change, "subject"), text(change, "place"))));
+        json.forEach(change -> changes.add(new Change(
+                constant(Change.Verb.class, change, "verb"), text(change, "subject"), text(change, "place"))));
         return changes;
     }
 
@@ -92,10 +98,14 @@ final class Parts {
         return json.put("detail", problem.detail()).put("retry", word(problem.retry()));
     }
 
-    /** A code that only a newer version knows becomes UNEXPECTED with that code: that something failed is more than how. */
+    /**
+     * A code that only a newer version knows becomes UNEXPECTED with that code: that something failed is more than how.
+     */
     static Problem problem(JsonNode json) {
         Map<String, String> args = new TreeMap<>();
-        json.path("args").properties().forEach(arg -> args.put(arg.getKey(), arg.getValue().asText()));
+        json.path("args")
+                .properties()
+                .forEach(arg -> args.put(arg.getKey(), arg.getValue().asText()));
         ProblemCode code;
         try {
             code = constant(ProblemCode.class, json, "code");
@@ -104,7 +114,12 @@ final class Parts {
             args.put("code", text(json, "code"));
         }
         Problem problem = new Problem(
-                code, constant(Severity.class, json, "severity"), null, args, text(json, "detail"), constant(Retry.class, json, "retry"));
+                code,
+                constant(Severity.class, json, "severity"),
+                null,
+                args,
+                text(json, "detail"),
+                constant(Retry.class, json, "retry"));
         return json.has("field") ? problem.at(Field.of(text(json, "field"))) : problem;
     }
 }

@@ -13,7 +13,8 @@ final class PlanArgoCd {
     static Optional<String> highlyAvailable(String text) throws YamlFault {
         ClusterDraft before = PlanReader.read(YamlTree.parse(text)).draft();
         ClusterDraft wanted = before.withPlatform(before.platform().withHighAvailability("yes"));
-        for (String edited : List.of(text.replaceFirst("(high-availability: *)[\"']?(no|false)\\b[\"']?", "$1yes"),
+        for (String edited : List.of(
+                text.replaceFirst("(high-availability: *)[\"']?(no|false)\\b[\"']?", "$1yes"),
                 text + (text.endsWith("\n") ? "" : "\n") + "argo-cd: {high-availability: yes}\n")) {
             if (reads(edited, wanted)) {
                 return Optional.of(edited);

@@ -9,12 +9,27 @@ final class PlanKeys {
     /** The format that this Hearth reads and writes. */
     static final int SCHEMA = 1;
 
-    static final List<String> ROOT = List.of("schema", "name", "network", "ssh", "nodes", "scope", "certificates", "git", "recovery", "services", "argo-cd",
-            "advanced", "accepted", "mend");
-    static final List<String> NETWORK = List.of("subnet", "gateway", "dns", "dhcp", "reserved", "vip", "pool", "traefik", "api-name");
+    static final List<String> ROOT = List.of(
+            "schema",
+            "name",
+            "network",
+            "ssh",
+            "nodes",
+            "scope",
+            "certificates",
+            "git",
+            "recovery",
+            "services",
+            "argo-cd",
+            "advanced",
+            "accepted",
+            "mend");
+    static final List<String> NETWORK =
+            List.of("subnet", "gateway", "dns", "dhcp", "reserved", "vip", "pool", "traefik", "api-name");
     static final List<String> SSH = List.of("user", "port", "login", "key", "sudo", "jump");
     static final List<String> NODE = List.of("name", "host", "address", "role", "interface", "ssh", "adopted");
-    static final List<String> ADVANCED = List.of("mirror", "releases", "order", "registries", "acme-staging", "acme-production", "acme-ca");
+    static final List<String> ADVANCED =
+            List.of("mirror", "releases", "order", "registries", "acme-staging", "acme-production", "acme-ca");
     static final List<String> CERTIFICATES = List.of("domain", "email", "provider", "route53", "rfc2136");
     static final List<String> ROUTE53 = List.of("access-key-id", "zone", "region");
     static final List<String> RFC2136 = List.of("server", "key-name", "algorithm");
@@ -27,7 +42,9 @@ final class PlanKeys {
 
     /** The allowed key with the fewest letters to change (Levenshtein); the first of those that are equal. */
     static String nearest(String key, List<String> allowed) {
-        return allowed.stream().min(Comparator.comparingInt(other -> distance(key, other))).orElseThrow();
+        return allowed.stream()
+                .min(Comparator.comparingInt(other -> distance(key, other)))
+                .orElseThrow();
     }
 
     private static int distance(String one, String two) {

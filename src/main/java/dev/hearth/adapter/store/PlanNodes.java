@@ -23,7 +23,10 @@ final class PlanNodes {
      * @return empty when it would not read back as it should
      */
     static Optional<String> edited(String text, ClusterDraft draft) throws YamlFault {
-        ClusterDraft wanted = PlanReader.read(YamlTree.parse(text)).draft().withNodes(draft.nodes()).withDecisions(draft.decisions());
+        ClusterDraft wanted = PlanReader.read(YamlTree.parse(text))
+                .draft()
+                .withNodes(draft.nodes())
+                .withDecisions(draft.decisions());
         MappingNode root = YamlTree.parse(text, true);
         Optional<SequenceNode> list = list(root, "nodes");
         if (list.isEmpty()) {
@@ -32,7 +35,10 @@ final class PlanNodes {
         List<Node> before = List.copyOf(list.get().getValue());
         List<Node> after = new ArrayList<>();
         for (ClusterDraft.Node node : draft.nodes()) {
-            after.add(before.stream().filter(item -> name(item).equals(node.name())).findFirst().orElseGet(() -> PlanWriter.node(node)));
+            after.add(before.stream()
+                    .filter(item -> name(item).equals(node.name()))
+                    .findFirst()
+                    .orElseGet(() -> PlanWriter.node(node)));
         }
         list.get().getValue().clear();
         list.get().getValue().addAll(after);
@@ -43,18 +49,30 @@ final class PlanNodes {
     }
 
     private static void keep(MappingNode root, String key, Set<String> ids) {
-        list(root, key).ifPresent(list -> list.getValue().removeIf(item -> item instanceof ScalarNode id && !ids.contains(id.getValue().strip())));
+        list(root, key)
+                .ifPresent(list -> list.getValue()
+                        .removeIf(item -> item instanceof ScalarNode id
+                                && !ids.contains(id.getValue().strip())));
     }
 
     private static Optional<SequenceNode> list(MappingNode root, String key) {
-        return root.getValue().stream().filter(tuple -> YamlTree.key(tuple).equals(key)).map(NodeTuple::getValueNode)
-                .filter(SequenceNode.class::isInstance).map(SequenceNode.class::cast).findFirst();
+        return root.getValue().stream()
+                .filter(tuple -> YamlTree.key(tuple).equals(key))
+                .map(NodeTuple::getValueNode)
+                .filter(SequenceNode.class::isInstance)
+                .map(SequenceNode.class::cast)
+                .findFirst();
     }
 
     private static String name(Node item) {
         return item instanceof MappingNode mapping
-                ? mapping.getValue().stream().filter(tuple -> YamlTree.key(tuple).equals("name")).map(NodeTuple::getValueNode).filter(ScalarNode.class::isInstance)
-                        .map(value -> ((ScalarNode) value).getValue()).findFirst().orElse("")
+                ? mapping.getValue().stream()
+                        .filter(tuple -> YamlTree.key(tuple).equals("name"))
+                        .map(NodeTuple::getValueNode)
+                        .filter(ScalarNode.class::isInstance)
+                        .map(value -> ((ScalarNode) value).getValue())
+                        .findFirst()
+                        .orElse("")
                 : "";
     }
 }

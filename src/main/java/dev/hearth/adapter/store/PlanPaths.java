@@ -13,7 +13,9 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
 
-/** Paths in a plan file: relative to its folder there, absolute in a draft, so that a folder with a plan can be moved. */
+/**
+ * Paths in a plan file: relative to its folder there, absolute in a draft, so that a folder with a plan can be moved.
+ */
 final class PlanPaths {
     private final Path folder;
 
@@ -32,7 +34,9 @@ final class PlanPaths {
 
     private String resolve(String text) {
         try {
-            return given(text) && !Path.of(text).isAbsolute() ? folder.resolve(text).normalize().toString() : text;
+            return given(text) && !Path.of(text).isAbsolute()
+                    ? folder.resolve(text).normalize().toString()
+                    : text;
         } catch (InvalidPathException e) {
             return text;
         }
@@ -53,24 +57,41 @@ final class PlanPaths {
 
     /** URLs, places at a Git server and paths in the home folder stay as they are. */
     private static boolean given(String text) {
-        return !text.isBlank() && !text.startsWith("~") && !GitTarget.scp(text.strip()) && !text.matches("[A-Za-z][A-Za-z0-9+.-]+:.*");
+        return !text.isBlank()
+                && !text.startsWith("~")
+                && !GitTarget.scp(text.strip())
+                && !text.matches("[A-Za-z][A-Za-z0-9+.-]+:.*");
     }
 
     private static ClusterDraft map(ClusterDraft draft, UnaryOperator<String> path) {
         Advanced advanced = draft.advanced();
         return draft.withSsh(map(draft.ssh(), path))
                 .withNodes(draft.nodes().stream()
-                        .map(node -> new Node(node.name(), node.host(), node.address(), node.role(), node.networkInterface(), map(node.ssh(), path), node.adopted()))
+                        .map(node -> new Node(
+                                node.name(),
+                                node.host(),
+                                node.address(),
+                                node.role(),
+                                node.networkInterface(),
+                                map(node.ssh(), path),
+                                node.adopted()))
                         .toList())
-                .withAdvanced(new Advanced(path.apply(advanced.mirror()), path.apply(advanced.releases()), advanced.order(), advanced.registries(), advanced.acme()))
+                .withAdvanced(new Advanced(
+                        path.apply(advanced.mirror()),
+                        path.apply(advanced.releases()),
+                        advanced.order(),
+                        advanced.registries(),
+                        advanced.acme()))
                 .withPlatform(map(draft.platform(), path));
     }
 
     private static Platform map(Platform platform, UnaryOperator<String> path) {
         Git git = platform.git();
         Recovery recovery = platform.recovery();
-        return platform.withGit(new Git(git.kind(), path.apply(git.place()), git.branch(), path.apply(git.key()), git.user(), git.ca()))
-                .withRecovery(new Recovery(path.apply(recovery.file()), recovery.keptAt(), path.apply(recovery.restore())));
+        return platform.withGit(new Git(
+                        git.kind(), path.apply(git.place()), git.branch(), path.apply(git.key()), git.user(), git.ca()))
+                .withRecovery(
+                        new Recovery(path.apply(recovery.file()), recovery.keptAt(), path.apply(recovery.restore())));
     }
 
     private static Ssh map(Ssh ssh, UnaryOperator<String> path) {

@@ -29,7 +29,9 @@ final class PlanReader {
                 plan.text("name"),
                 network(plan.section("network", PlanKeys.NETWORK)),
                 ssh(plan.section("ssh", PlanKeys.SSH)),
-                plan.sections("nodes", PlanKeys.NODE).stream().map(PlanReader::node).toList(),
+                plan.sections("nodes", PlanKeys.NODE).stream()
+                        .map(PlanReader::node)
+                        .toList(),
                 PlatformSection.read(plan),
                 advanced(plan.section("advanced", PlanKeys.ADVANCED)),
                 new Decisions(new HashSet<>(plan.texts("accepted")), new HashSet<>(plan.texts("mend"))));
@@ -91,7 +93,11 @@ final class PlanReader {
 
     private static Advanced advanced(PlanSection section) {
         return new Advanced(
-                section.text("mirror"), section.text("releases"), section.text("order"), section.lists("registries"),
-                new ClusterDraft.Acme(section.text("acme-staging"), section.text("acme-production"), section.text("acme-ca")));
+                section.text("mirror"),
+                section.text("releases"),
+                section.text("order"),
+                section.lists("registries"),
+                new ClusterDraft.Acme(
+                        section.text("acme-staging"), section.text("acme-production"), section.text("acme-ca")));
     }
 }

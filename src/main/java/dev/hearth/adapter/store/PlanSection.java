@@ -18,8 +18,8 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * One mapping of a plan file while it is read. It gives what can be given and notes a problem for what cannot: a wrong value
- * reads as if it were not there.
+ * One mapping of a plan file while it is read. It gives what can be given and notes a problem for what cannot: a wrong
+ * value reads as if it were not there.
  */
 final class PlanSection {
     private final String path;
@@ -35,8 +35,18 @@ final class PlanSection {
             if (allowed.contains(key)) {
                 values.put(key, tuple.getValueNode());
             } else {
-                note(tuple.getKeyNode(), key, Problem.blocking(ProblemCode.KEY_UNKNOWN, Map.of(
-                        "found", key, "allowed", String.join(", ", allowed), "suggestion", PlanKeys.nearest(key, allowed))));
+                note(
+                        tuple.getKeyNode(),
+                        key,
+                        Problem.blocking(
+                                ProblemCode.KEY_UNKNOWN,
+                                Map.of(
+                                        "found",
+                                        key,
+                                        "allowed",
+                                        String.join(", ", allowed),
+                                        "suggestion",
+                                        PlanKeys.nearest(key, allowed))));
             }
         }
     }
@@ -126,8 +136,10 @@ final class PlanSection {
     }
 
     private void wrong(Node value, String key, String required) {
-        note(value, key, Problem.blocking(
-                ProblemCode.TYPE_WRONG, Map.of("found", YamlTree.kind(value), "required", required)));
+        note(
+                value,
+                key,
+                Problem.blocking(ProblemCode.TYPE_WRONG, Map.of("found", YamlTree.kind(value), "required", required)));
     }
 
     private void note(Node where, String key, Problem problem) {

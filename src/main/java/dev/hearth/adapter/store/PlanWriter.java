@@ -24,7 +24,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Writes a draft the way a person would write a plan file: what is not given is left out. */
 final class PlanWriter {
-    private static final String HEAD = "# A cluster, as Hearth builds it: hearth apply THIS-FILE. No secret belongs in here.\n";
+    private static final String HEAD =
+            "# A cluster, as Hearth builds it: hearth apply THIS-FILE. No secret belongs in here.\n";
     private static final Resolver RESOLVER = new Resolver();
 
     private PlanWriter() {}
@@ -87,8 +88,19 @@ final class PlanWriter {
         put(root, "git", texts(PlanKeys.GIT, git.kind(), git.place(), git.branch(), git.key(), git.user(), git.ca()));
         ClusterDraft.Recovery recovery = platform.recovery();
         put(root, "recovery", texts(PlanKeys.RECOVERY, recovery.file(), recovery.keptAt(), recovery.restore()));
-        put(root, "services", list(platform.services().stream()
-                .map(service -> texts(PlanKeys.SERVICE, service.name(), service.address(), service.port(), service.scheme())).toList(), FlowStyle.BLOCK));
+        put(
+                root,
+                "services",
+                list(
+                        platform.services().stream()
+                                .map(service -> texts(
+                                        PlanKeys.SERVICE,
+                                        service.name(),
+                                        service.address(),
+                                        service.port(),
+                                        service.scheme()))
+                                .toList(),
+                        FlowStyle.BLOCK));
         put(root, "argo-cd", texts(PlanKeys.ARGO_CD, platform.highAvailability()));
     }
 
@@ -129,8 +141,10 @@ final class PlanWriter {
 
     /** A list where it reads back as the same text. */
     private static Node servers(String typed) {
-        List<String> servers = Arrays.stream(typed.split(",", -1)).map(String::strip).toList();
-        boolean plain = servers.stream().noneMatch(String::isEmpty) && String.join(", ", servers).equals(typed);
+        List<String> servers =
+                Arrays.stream(typed.split(",", -1)).map(String::strip).toList();
+        boolean plain = servers.stream().noneMatch(String::isEmpty)
+                && String.join(", ", servers).equals(typed);
         return plain ? texts(servers) : text(typed);
     }
 
@@ -169,13 +183,18 @@ final class PlanWriter {
         Tag plain = RESOLVER.resolve(NodeId.scalar, value, true);
         boolean bare = !plain.equals(Tag.NULL) && !plain.equals(Tag.MERGE);
         boolean visible = value.codePoints().allMatch(PlanWriter::visible);
-        return new ScalarNode(bare ? plain : Tag.STR, value, null, null, visible ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
+        return new ScalarNode(
+                bare ? plain : Tag.STR, value, null, null, visible ? ScalarStyle.PLAIN : ScalarStyle.DOUBLE_QUOTED);
     }
 
     /** What cannot be seen is written as an escape: an editor, or the library, would lose it. */
     private static boolean visible(int character) {
         return switch (Character.getType(character)) {
-            case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR, Character.UNASSIGNED -> false;
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR,
+                    Character.UNASSIGNED -> false;
             default -> true;
         };
     }

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Preferences in a YAML file that people may edit. What this Hearth does not know in it stays, and so do comments; a file of a newer
- * Hearth, or one that is broken, is told of and left alone.
+ * Preferences in a YAML file that people may edit. What this Hearth does not know in it stays, and so do comments; a
+ * file of a newer Hearth, or one that is broken, is told of and left alone.
  */
 public final class PreferencesFile implements PreferencesStore {
     private static final int SCHEMA = 1;
@@ -62,7 +62,10 @@ public final class PreferencesFile implements PreferencesStore {
         try {
             AtomicFile.replace(file, keys.print().getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
@@ -81,11 +84,18 @@ public final class PreferencesFile implements PreferencesStore {
         if (!schema.matches("\\d{1,6}")) {
             throw unreadable("schema: " + schema);
         } else if (Integer.parseInt(schema) > SCHEMA) {
-            throw Problem.blocking(ProblemCode.STORE_NEWER, Map.of("path", file.toString(), "found", schema, "required", String.valueOf(SCHEMA))).asException();
+            throw Problem.blocking(
+                            ProblemCode.STORE_NEWER,
+                            Map.of("path", file.toString(), "found", schema, "required", String.valueOf(SCHEMA)))
+                    .asException();
         }
         String proxy = keys.get("proxy").orElse(ProxyChoice.SYSTEM.text());
-        return new Preferences(constant(Preferences.Look.class, keys, "theme"), constant(Preferences.Language.class, keys, "language"),
-                constant(Preferences.Movement.class, keys, "motion"), data(keys), ProxyChoice.parse(proxy).orElseThrow(() -> unreadable("proxy: " + proxy)));
+        return new Preferences(
+                constant(Preferences.Look.class, keys, "theme"),
+                constant(Preferences.Language.class, keys, "language"),
+                constant(Preferences.Movement.class, keys, "motion"),
+                data(keys),
+                ProxyChoice.parse(proxy).orElseThrow(() -> unreadable("proxy: " + proxy)));
     }
 
     private Optional<Path> data(YamlKeys keys) throws ProblemException {
@@ -112,6 +122,8 @@ public final class PreferencesFile implements PreferencesStore {
     }
 
     private ProblemException unreadable(String detail) {
-        return Problem.blocking(ProblemCode.PREFERENCES_UNREADABLE, Map.of("path", file.toString())).detail(detail).asException();
+        return Problem.blocking(ProblemCode.PREFERENCES_UNREADABLE, Map.of("path", file.toString()))
+                .detail(detail)
+                .asException();
     }
 }

@@ -20,7 +20,10 @@ import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 
-/** The file that the command line takes secrets from: a YAML mapping of names to values. What stands in it is never told. */
+/**
+ * The file that the command line takes secrets from: a YAML mapping of names to values. What stands in it is never
+ * told.
+ */
 public final class SecretsFile {
     /** Names that hold for every node that has none of its own. */
     static final List<String> SHARED = List.of("ssh-password", "sudo-password", "key-passphrase");
@@ -28,8 +31,8 @@ public final class SecretsFile {
     private SecretsFile() {}
 
     /**
-     * @throws ProblemException SECRETS_FILE_EXPOSED when others than the owner may read it (POSIX), SECRETS_FILE_UNREADABLE with
-     *     the place and nothing else
+     * @throws ProblemException SECRETS_FILE_EXPOSED when others than the owner may read it (POSIX),
+     *     SECRETS_FILE_UNREADABLE with the place and nothing else
      */
     public static Map<SecretRef, Secret> read(Path file) throws ProblemException {
         try {
@@ -52,7 +55,11 @@ public final class SecretsFile {
             throw unreadable(file, e).asException();
         } catch (IOException e) {
             Problem problem = unreadable(file, YamlFault.of(file, e));
-            throw new ProblemException(problem.args().containsKey("code") ? problem : problem.detail(e.getClass().getSimpleName()), e);
+            throw new ProblemException(
+                    problem.args().containsKey("code")
+                            ? problem
+                            : problem.detail(e.getClass().getSimpleName()),
+                    e);
         }
     }
 
@@ -63,8 +70,15 @@ public final class SecretsFile {
         Set<PosixFilePermission> found = Files.getPosixFilePermissions(file);
         boolean exposed = found.stream().anyMatch(each -> !each.name().startsWith("OWNER_"));
         if (exposed) {
-            throw Problem.blocking(ProblemCode.SECRETS_FILE_EXPOSED, Map.of(
-                    "file", file.toString(), "found", PosixFilePermissions.toString(found), "required", PosixFilePermissions.toString(AtomicFile.OWNER_ONLY)))
+            throw Problem.blocking(
+                            ProblemCode.SECRETS_FILE_EXPOSED,
+                            Map.of(
+                                    "file",
+                                    file.toString(),
+                                    "found",
+                                    PosixFilePermissions.toString(found),
+                                    "required",
+                                    PosixFilePermissions.toString(AtomicFile.OWNER_ONLY)))
                     .asException();
         }
     }

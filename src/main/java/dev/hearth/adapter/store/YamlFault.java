@@ -14,8 +14,8 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * Why a text cannot be read as YAML, and where. The message may hold words of the text, so whoever reads secrets tells the
- * place alone.
+ * Why a text cannot be read as YAML, and where. The message may hold words of the text, so whoever reads secrets tells
+ * the place alone.
  */
 final class YamlFault extends Exception {
     private static final long serialVersionUID = 1L;
@@ -26,7 +26,10 @@ final class YamlFault extends Exception {
         this(found, "", mark);
     }
 
-    /** @param code which of its texts a problem has for this: {@code encoding}, {@code missing}, {@code denied}, {@code folder}; may be empty */
+    /**
+     * @param code which of its texts a problem has for this: {@code encoding}, {@code missing}, {@code denied},
+     *     {@code folder}; may be empty
+     */
     YamlFault(String found, String code, @Nullable Mark mark) {
         super(found);
         this.code = code;
@@ -35,7 +38,9 @@ final class YamlFault extends Exception {
 
     /** Why a file does not open. */
     static YamlFault of(Path file, IOException cause) {
-        String code = cause instanceof NoSuchFileException ? "missing" : cause instanceof AccessDeniedException ? "denied" : Files.isDirectory(file) ? "folder" : "";
+        String code = cause instanceof NoSuchFileException
+                ? "missing"
+                : cause instanceof AccessDeniedException ? "denied" : Files.isDirectory(file) ? "folder" : "";
         return new YamlFault(cause.getClass().getSimpleName(), code, null);
     }
 
@@ -60,12 +65,16 @@ final class YamlFault extends Exception {
     }
 
     /**
-     * For the texts of a problem: {@code file}, {@code place} (with line and column, as compilers write it), {@code line}, {@code column}, {@code
-     * code}.
+     * For the texts of a problem: {@code file}, {@code place} (with line and column, as compilers write it),
+     * {@code line}, {@code column}, {@code code}.
      */
     Map<String, String> args(String file) {
         Map<String, String> args = new TreeMap<>(Map.of("file", file));
-        args.put("place", file + line().map(line -> ":" + line).orElse("") + column().map(column -> ":" + column).orElse(""));
+        args.put(
+                "place",
+                file
+                        + line().map(line -> ":" + line).orElse("")
+                        + column().map(column -> ":" + column).orElse(""));
         line().ifPresent(line -> args.put("line", line.toString()));
         column().ifPresent(column -> args.put("column", column.toString()));
         if (!code.isEmpty()) {

@@ -28,8 +28,12 @@ final class YamlKeys {
 
     /** Empty for what is not there, and for what is no text. */
     Optional<String> get(String key) {
-        return root.getValue().stream().filter(tuple -> YamlTree.key(tuple).equals(key)).map(NodeTuple::getValueNode)
-                .filter(node -> node instanceof ScalarNode && !YamlTree.isNull(node)).map(node -> ((ScalarNode) node).getValue()).findFirst();
+        return root.getValue().stream()
+                .filter(tuple -> YamlTree.key(tuple).equals(key))
+                .map(NodeTuple::getValueNode)
+                .filter(node -> node instanceof ScalarNode && !YamlTree.isNull(node))
+                .map(node -> ((ScalarNode) node).getValue())
+                .findFirst();
     }
 
     /** @param value empty takes the key away */

@@ -36,8 +36,10 @@ public final class YamlPlanFiles implements PlanFiles {
         try {
             AtomicFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                    .detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
@@ -45,7 +47,9 @@ public final class YamlPlanFiles implements PlanFiles {
     public boolean writeNodes(Path file, List<ClusterDraft.Node> nodes) throws ProblemException {
         ClusterDraft draft = read(file).draft();
         List<String> staying = nodes.stream().map(node -> node.name().strip()).toList();
-        for (ClusterDraft.Node gone : draft.nodes().stream().filter(node -> !staying.contains(node.name().strip())).toList()) {
+        for (ClusterDraft.Node gone : draft.nodes().stream()
+                .filter(node -> !staying.contains(node.name().strip()))
+                .toList()) {
             draft = draft.without(gone.name().strip());
         }
         ClusterDraft wanted = draft.withNodes(nodes);
@@ -55,7 +59,8 @@ public final class YamlPlanFiles implements PlanFiles {
     @Override
     public boolean writeHighAvailability(Path file) throws ProblemException {
         ClusterDraft draft = read(file).draft();
-        return edit(file, draft.withPlatform(draft.platform().withHighAvailability("yes")), PlanArgoCd::highlyAvailable);
+        return edit(
+                file, draft.withPlatform(draft.platform().withHighAvailability("yes")), PlanArgoCd::highlyAvailable);
     }
 
     /** Changes the text of a plan file; empty when it cannot be done that way. */
@@ -76,7 +81,10 @@ public final class YamlPlanFiles implements PlanFiles {
         } catch (YamlFault e) {
             throw new ProblemException(unreadable(file.toString(), e), e);
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
@@ -92,12 +100,16 @@ public final class YamlPlanFiles implements PlanFiles {
     private static Read read(MappingNode root, String place) throws ProblemException {
         String schema = PlanReader.schema(root);
         if (PlanReader.newer(schema)) {
-            throw Problem.blocking(ProblemCode.STORE_NEWER, Map.of("path", place, "found", schema, "required", String.valueOf(PlanKeys.SCHEMA))).asException();
+            throw Problem.blocking(
+                            ProblemCode.STORE_NEWER,
+                            Map.of("path", place, "found", schema, "required", String.valueOf(PlanKeys.SCHEMA)))
+                    .asException();
         }
         return PlanReader.read(root);
     }
 
     private static Problem unreadable(String file, YamlFault fault) {
-        return Problem.blocking(ProblemCode.PLAN_FILE_UNREADABLE, fault.args(file)).with("found", fault.found());
+        return Problem.blocking(ProblemCode.PLAN_FILE_UNREADABLE, fault.args(file))
+                .with("found", fault.found());
     }
 }

@@ -33,8 +33,8 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 
 /**
- * One YAML document as a tree of nodes. Aliases are refused, because a few lines of them make a tree without end; a key that
- * stands twice is refused too, because one of the two would be lost silently.
+ * One YAML document as a tree of nodes. Aliases are refused, because a few lines of them make a tree without end; a key
+ * that stands twice is refused too, because one of the two would be lost silently.
  */
 final class YamlTree {
     /** Far more than any file of ours; a larger one is something else. */
@@ -52,7 +52,9 @@ final class YamlTree {
         return parse(text(file));
     }
 
-    /** UTF-8, or UTF-16 with a byte order mark (YAML 1.2, 5.2), as Windows saves "Unicode". The mark is not in the text. */
+    /**
+     * UTF-8, or UTF-16 with a byte order mark (YAML 1.2, 5.2), as Windows saves "Unicode". The mark is not in the text.
+     */
     static String text(Path file) throws IOException, YamlFault {
         byte[] bytes;
         // Asked first, then held to: a device or a growing file says another size than it has.
@@ -67,12 +69,17 @@ final class YamlTree {
         }
         boolean marked = bytes.length > 1 && ((bytes[0] == -1 && bytes[1] == -2) || (bytes[0] == -2 && bytes[1] == -1));
         CharBuffer text = CharBuffer.allocate(bytes.length);
-        CoderResult end = (marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes), text, true);
+        CoderResult end = (marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes), text, true);
         text.flip();
         if (end.isError()) {
             String before = text.toString();
             int line = Math.toIntExact(before.chars().filter(c -> c == '\n').count());
-            throw new YamlFault("no UTF-8", "encoding", new Mark("", text.length(), line, text.length() - before.lastIndexOf('\n') - 1, new int[0], 0));
+            throw new YamlFault(
+                    "no UTF-8",
+                    "encoding",
+                    new Mark("", text.length(), line, text.length() - before.lastIndexOf('\n') - 1, new int[0], 0));
         }
         return text.toString().replaceFirst("^\uFEFF", "");
     }
@@ -99,11 +106,13 @@ final class YamlTree {
                 check(mapping);
                 return mapping;
             }
-            throw new YamlFault(root == null || isNull(root) ? "nothing" : kind(root), root == null ? null : root.getStartMark());
+            throw new YamlFault(
+                    root == null || isNull(root) ? "nothing" : kind(root), root == null ? null : root.getStartMark());
         } catch (MarkedYAMLException e) {
             throw YamlFault.of(e);
         } catch (YAMLException e) {
-            throw new YamlFault(String.valueOf(e.getMessage()).lines().findFirst().orElse("no YAML"), null);
+            throw new YamlFault(
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse("no YAML"), null);
         }
     }
 
@@ -139,7 +148,8 @@ final class YamlTree {
             Set<String> keys = new HashSet<>();
             for (NodeTuple tuple : mapping.getValue()) {
                 if (!(tuple.getKeyNode() instanceof ScalarNode key)) {
-                    throw new YamlFault("a key that is no text", tuple.getKeyNode().getStartMark());
+                    throw new YamlFault(
+                            "a key that is no text", tuple.getKeyNode().getStartMark());
                 }
                 if (!keys.add(key.getValue())) {
                     throw new YamlFault("a second " + key.getValue(), key.getStartMark());

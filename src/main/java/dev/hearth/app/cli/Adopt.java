@@ -25,7 +25,8 @@ import picocli.CommandLine.Parameters;
 /** Writes a plan file of a cluster that other hands made. */
 final class Adopt {
     @Parameters(index = "0", paramLabel = "FILE", description = "the plan file to write; it must not be there yet")
-    @Nullable Path file;
+    @Nullable
+    Path file;
 
     @Option(names = "--name", required = true, paramLabel = "NAME", description = "what to call the cluster")
     String name = "";
@@ -36,13 +37,25 @@ final class Adopt {
     /** By which the cluster is looked at. */
     static final class Door {
         @Option(names = "--host", required = true, paramLabel = "HOST", description = "address of one of its servers")
-        @Nullable String host;
+        @Nullable
+        String host;
 
-        @Option(names = "--kubeconfig", required = true, paramLabel = "FILE", description = "names its servers; the first that is ready is asked over SSH. A program that it names is never run.")
-        @Nullable Path kubeconfig;
+        @Option(
+                names = "--kubeconfig",
+                required = true,
+                paramLabel = "FILE",
+                description =
+                        "names its servers; the first that is ready is asked over SSH. A program that it names is never run.")
+        @Nullable
+        Path kubeconfig;
 
         String host(Workbench bench) throws ProblemException, InterruptedException {
-            return host != null ? host : bench.operations().servers(Objects.requireNonNull(kubeconfig)).getFirst().host();
+            return host != null
+                    ? host
+                    : bench.operations()
+                            .servers(Objects.requireNonNull(kubeconfig))
+                            .getFirst()
+                            .host();
         }
     }
 
@@ -50,7 +63,8 @@ final class Adopt {
     SshOptions login = new SshOptions();
 
     @Option(names = "--secrets", paramLabel = "FILE", description = PlanInput.SECRETS)
-    @Nullable Path secrets;
+    @Nullable
+    Path secrets;
 
     @Mixin
     KeyOptions keys = new KeyOptions();
@@ -59,10 +73,14 @@ final class Adopt {
     int on(Workbench bench, Terminal terminal) throws ProblemException, InterruptedException {
         Path target = Objects.requireNonNull(file);
         if (Files.exists(target)) {
-            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", target.toString())).asException();
+            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", target.toString()))
+                    .asException();
         }
-        ClusterDraft start = ClusterDraft.empty().withName(name).withSsh(login.ssh())
-                .withNodes(List.of(new ClusterDraft.Node("server", door.host(bench), "", "", "", ClusterDraft.Ssh.empty())));
+        ClusterDraft start = ClusterDraft.empty()
+                .withName(name)
+                .withSsh(login.ssh())
+                .withNodes(List.of(
+                        new ClusterDraft.Node("server", door.host(bench), "", "", "", ClusterDraft.Ssh.empty())));
         NodeSpec server = ClusterDrafts.door(start);
         if (secrets != null) {
             GivenSecrets.fill(bench.secrets(), List.of(server), SecretsFile.read(secrets));
@@ -73,8 +91,17 @@ final class Adopt {
         }
         Adoption found = bench.operations().adopt(start);
         bench.planFiles().write(found.draft(), target);
-        terminal.say(found.own() ? "cli.adopt.own" : "cli.adopt.written",
-                Map.of("file", target.toString(), "nodes", String.join(", ", found.draft().nodes().stream().map(ClusterDraft.Node::name).toList())));
+        terminal.say(
+                found.own() ? "cli.adopt.own" : "cli.adopt.written",
+                Map.of(
+                        "file",
+                        target.toString(),
+                        "nodes",
+                        String.join(
+                                ", ",
+                                found.draft().nodes().stream()
+                                        .map(ClusterDraft.Node::name)
+                                        .toList())));
         terminal.say("cli.adopt.stays", Map.of());
         found.stays().forEach(fact -> terminal.line("  " + fact));
         found.open().forEach(terminal::problem);

@@ -39,14 +39,27 @@ import org.jspecify.annotations.Nullable;
 /** What is done to a cluster that stands. Whatever can be refused is refused before anything is changed. */
 final class Aftercare {
     /** What the cluster itself says against it, before anything is changed. */
-    private static final Set<ProblemCode> REFUSALS = EnumSet.of(ProblemCode.K3S_OTHER_MINOR, ProblemCode.K3S_DOWNGRADE,
-            ProblemCode.SNAPSHOT_NOT_FOUND, ProblemCode.SNAPSHOT_SERVERS_AWAY,
-            ProblemCode.LAST_SERVER, ProblemCode.REMOVAL_LOSES_QUORUM, ProblemCode.REMOVAL_WORSENS_QUORUM, ProblemCode.REMOVAL_DELETES_VOLUMES,
-                    ProblemCode.REMOVAL_LOSES_VOLUMES, ProblemCode.NODES_OUTSIDE_PLAN, ProblemCode.ADOPTED_UNSAID, ProblemCode.CLUSTER_NOT_BEGUN);
+    private static final Set<ProblemCode> REFUSALS = EnumSet.of(
+            ProblemCode.K3S_OTHER_MINOR,
+            ProblemCode.K3S_DOWNGRADE,
+            ProblemCode.SNAPSHOT_NOT_FOUND,
+            ProblemCode.SNAPSHOT_SERVERS_AWAY,
+            ProblemCode.LAST_SERVER,
+            ProblemCode.REMOVAL_LOSES_QUORUM,
+            ProblemCode.REMOVAL_WORSENS_QUORUM,
+            ProblemCode.REMOVAL_DELETES_VOLUMES,
+            ProblemCode.REMOVAL_LOSES_VOLUMES,
+            ProblemCode.NODES_OUTSIDE_PLAN,
+            ProblemCode.ADOPTED_UNSAID,
+            ProblemCode.CLUSTER_NOT_BEGUN);
 
     /** What is said of a kit; without one of them nobody could ask. */
-    private static final Set<ProblemCode> VERDICTS = EnumSet.of(ProblemCode.KIT_MISSING, ProblemCode.KIT_UNREADABLE, ProblemCode.KIT_DAMAGED,
-            ProblemCode.KIT_PASSPHRASE_WRONG, ProblemCode.KIT_OF_OTHER_CLUSTER);
+    private static final Set<ProblemCode> VERDICTS = EnumSet.of(
+            ProblemCode.KIT_MISSING,
+            ProblemCode.KIT_UNREADABLE,
+            ProblemCode.KIT_DAMAGED,
+            ProblemCode.KIT_PASSPHRASE_WRONG,
+            ProblemCode.KIT_OF_OTHER_CLUSTER);
 
     private final PlanRun run;
     private final Workbench bench;
@@ -60,7 +73,8 @@ final class Aftercare {
         this.terminal = terminal;
     }
 
-    int remove(Path file, String name, Consent consent, Concessions concessions) throws ProblemException, InterruptedException {
+    int remove(Path file, String name, Consent consent, Concessions concessions)
+            throws ProblemException, InterruptedException {
         Optional<Problem> objection = Objections.removal(spec, name);
         if (objection.isPresent()) {
             return refused(objection.get());
@@ -70,22 +84,33 @@ final class Aftercare {
             return refused(unsaid.get());
         }
         ClusterDraft draft = bench.planFiles().read(file).draft();
-        Checked after = bench.check(draft.withNodes(draft.nodes().stream().filter(node -> !node.name().strip().equals(name)).toList()));
+        Checked after = bench.check(draft.withNodes(draft.nodes().stream()
+                .filter(node -> !node.name().strip().equals(name))
+                .toList()));
         if (after.spec() == null) {
             after.problems().stream().filter(Problem::blocks).forEach(terminal::problem);
             return ExitCodes.FINDINGS;
         }
-        NodeSpec leaving = spec.nodes().stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
+        NodeSpec leaving = spec.nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow();
         AtomicBoolean returns = new AtomicBoolean();
-        int code = consented(run.of(() -> bench.operations().remove(spec, leaving, concessions, Optional.of(file))), consent, event -> {
-            if (event instanceof Event.StepSatisfied step && Unreached.in(step.evidence()).isPresent()) {
-                returns.set(true);
-            }
-        });
+        int code = consented(
+                run.of(() -> bench.operations().remove(spec, leaving, concessions, Optional.of(file))),
+                consent,
+                event -> {
+                    if (event instanceof Event.StepSatisfied step
+                            && Unreached.in(step.evidence()).isPresent()) {
+                        returns.set(true);
+                    }
+                });
         if (returns.get()) {
             terminal.say("removal.returns", Map.of("node", name));
         }
-        if (code == ExitCodes.FAILED && bench.planFiles().read(file).draft().nodes().stream().noneMatch(node -> node.name().strip().equals(name))) {
+        if (code == ExitCodes.FAILED
+                && bench.planFiles().read(file).draft().nodes().stream()
+                        .noneMatch(node -> node.name().strip().equals(name))) {
             terminal.say("cli.remove.left", Map.of("node", name));
         }
         return code;
@@ -104,7 +129,13 @@ final class Aftercare {
         int code = consented(run.of(() -> bench.operations().uninstall(spec)), consent);
         if (merged) {
             // the file is the person's own, so its entry is theirs to remove
-            terminal.say("cli.uninstall.context", Map.of("context", spec.name(), "file", bench.kubeconfigs().defaultFile().toString()));
+            terminal.say(
+                    "cli.uninstall.context",
+                    Map.of(
+                            "context",
+                            spec.name(),
+                            "file",
+                            bench.kubeconfigs().defaultFile().toString()));
         }
         return code;
     }
@@ -115,13 +146,19 @@ final class Aftercare {
         if (objection.isPresent()) {
             return refused(objection.get());
         }
-        PlanRun whole = run.of(() -> newKey ? bench.operations().newSealingKey(spec) : bench.operations().repair(spec));
+        PlanRun whole = run.of(() -> newKey
+                ? bench.operations().newSealingKey(spec)
+                : bench.operations().repair(spec));
         if (dryRun) {
             return consented(whole, new Consent(null, true));
         }
         int code = whole.repair();
         if (newKey && code == ExitCodes.OK) {
-            terminal.say("cli.repair.new-key", Map.of("file", Objects.requireNonNull(spec.platform()).recovery().file()));
+            terminal.say(
+                    "cli.repair.new-key",
+                    Map.of(
+                            "file",
+                            Objects.requireNonNull(spec.platform()).recovery().file()));
         }
         return code;
     }
@@ -140,7 +177,9 @@ final class Aftercare {
 
     int restore(String snapshot, Consent consent) throws ProblemException, InterruptedException {
         Optional<Problem> unsaid = consent.missing(spec.name());
-        return unsaid.isPresent() ? refused(unsaid.get()) : consented(run.of(() -> bench.operations().restore(spec, snapshot)), consent);
+        return unsaid.isPresent()
+                ? refused(unsaid.get())
+                : consented(run.of(() -> bench.operations().restore(spec, snapshot)), consent);
     }
 
     int upgrade(boolean dryRun) throws ProblemException, InterruptedException {
@@ -148,23 +187,30 @@ final class Aftercare {
         int code = consented(run.of(() -> prepared), new Consent(null, dryRun));
         SortedMap<String, String> components = prepared.upgrade().components();
         if (code == ExitCodes.OK && !dryRun && !components.isEmpty()) {
-            terminal.say("cli.upgrade.components", Map.of("versions", HealthText.versions(components, terminal.texts())));
+            terminal.say(
+                    "cli.upgrade.components", Map.of("versions", HealthText.versions(components, terminal.texts())));
         }
         return code;
     }
 
     int drill() throws ProblemException, InterruptedException {
         Optional<Problem> objection = Objections.drill(spec);
-        return objection.isPresent() ? refused(objection.get()) : run.of(() -> bench.operations().drill(spec)).act();
+        return objection.isPresent()
+                ? refused(objection.get())
+                : run.of(() -> bench.operations().drill(spec)).act();
     }
 
     int checkKit(Path kit) throws ProblemException, InterruptedException {
         Set<ProblemCode> failed = EnumSet.noneOf(ProblemCode.class);
         AtomicBoolean proved = new AtomicBoolean();
         int code = run.of(() -> bench.operations().checkKit(spec, kit, SecretRef.recoveryPassphrase()))
-                .rehearse(ExitCodes.FINDINGS, failures(failed)
-                        .andThen(event -> proved.compareAndSet(false, event instanceof Event.StepSatisfied step && step.step()
-                        .equals(RecoverySteps.CHECK))));
+                .rehearse(
+                        ExitCodes.FINDINGS,
+                        failures(failed)
+                                .andThen(event -> proved.compareAndSet(
+                                        false,
+                                        event instanceof Event.StepSatisfied step
+                                                && step.step().equals(RecoverySteps.CHECK))));
         if (proved.get()) {
             // whatever else is away
             return ExitCodes.OK;
@@ -177,12 +223,19 @@ final class Aftercare {
     /** @param acceptRules whether the firewalls of the others may let it in */
     int add(NewNode joining, Path file, boolean acceptRules) throws ProblemException, InterruptedException {
         String name = joining.name;
-        NodeSpec newcomer = spec.nodes().stream().filter(node -> node.name().equals(name)).findFirst().orElseThrow();
-        Set<String> others = spec.nodes().stream().filter(node -> !node.equals(newcomer)).map(NodeSpec::name).collect(Collectors.toSet());
+        NodeSpec newcomer = spec.nodes().stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Set<String> others = spec.nodes().stream()
+                .filter(node -> !node.equals(newcomer))
+                .map(NodeSpec::name)
+                .collect(Collectors.toSet());
         if (!run.mayJoin(newcomer)) {
             return ExitCodes.FINDINGS;
         }
-        Optional<Problem> closed = new KitProof(bench, spec).against(joining.in(bench.planFiles().read(file)).draft());
+        Optional<Problem> closed = new KitProof(bench, spec)
+                .against(joining.in(bench.planFiles().read(file)).draft());
         if (closed.isPresent()) {
             return refused(closed.get());
         }
@@ -196,22 +249,32 @@ final class Aftercare {
             }
         });
         Postponed later = Postponed.of(failed, prepared.plan());
-        if (looked == ExitCodes.CANCELLED || (looked != ExitCodes.OK && (failed.isEmpty() || !later.steps().equals(failed.keySet())))) {
+        if (looked == ExitCodes.CANCELLED
+                || (looked != ExitCodes.OK
+                        && (failed.isEmpty() || !later.steps().equals(failed.keySet())))) {
             return looked;
         }
-        List<Change> found = all.stream().filter(change -> others.contains(change.place())).toList();
-        String everywhere = all.stream().filter(Change::everywhere).map(Change::subject).collect(Collectors.joining(", "));
-        List<Change> openings = found.stream().filter(change -> change.verb() == Change.Verb.OPEN).toList();
+        List<Change> found =
+                all.stream().filter(change -> others.contains(change.place())).toList();
+        String everywhere =
+                all.stream().filter(Change::everywhere).map(Change::subject).collect(Collectors.joining(", "));
+        List<Change> openings = found.stream()
+                .filter(change -> change.verb() == Change.Verb.OPEN)
+                .toList();
         String changes = String.valueOf(found.size() - openings.size());
         terminal.say("cli.add.others", Map.of("changes", changes, "nodes", names(Set.of(name))));
         if (!everywhere.isEmpty()) {
             terminal.say("cli.add.everywhere", Map.of("objects", everywhere));
         }
         if (openings.size() < found.size()) {
-            return refused(Problem.blocking(ProblemCode.OTHERS_WOULD_CHANGE, Map.of("found", changes, "nodes", names(Set.of(name)))));
+            return refused(Problem.blocking(
+                    ProblemCode.OTHERS_WOULD_CHANGE, Map.of("found", changes, "nodes", names(Set.of(name)))));
         }
-        Map<String, String> rules = Map.of("rules", String.valueOf(openings.size()), "nodes", openings.stream().map(Change::place).distinct()
-                .collect(Collectors.joining(", ")));
+        Map<String, String> rules = Map.of(
+                "rules",
+                String.valueOf(openings.size()),
+                "nodes",
+                openings.stream().map(Change::place).distinct().collect(Collectors.joining(", ")));
         if (!openings.isEmpty() && !acceptRules) {
             return refused(Problem.blocking(ProblemCode.OTHERS_LET_IN, rules).with("node", name));
         } else if (!openings.isEmpty()) {
@@ -220,7 +283,9 @@ final class Aftercare {
         if (!failed.isEmpty()) {
             terminal.say("growth.later", Map.of());
         }
-        int code = run.keeping(joining.write(bench, terminal, file)).of(() -> prepared.without(later.steps())).act();
+        int code = run.keeping(joining.write(bench, terminal, file))
+                .of(() -> prepared.without(later.steps()))
+                .act();
         if (code == ExitCodes.OK) {
             GivenSecrets.keep(bench, spec, bench.planFiles().read(file).draft(), terminal);
         }
@@ -231,7 +296,8 @@ final class Aftercare {
         return consented(run, consent, event -> {});
     }
 
-    private static int consented(PlanRun run, Consent consent, Consumer<Event> heard) throws ProblemException, InterruptedException {
+    private static int consented(PlanRun run, Consent consent, Consumer<Event> heard)
+            throws ProblemException, InterruptedException {
         Set<ProblemCode> failed = EnumSet.noneOf(ProblemCode.class);
         Consumer<Event> all = failures(failed).andThen(heard);
         int code = consent.dryRun() ? run.rehearse(ExitCodes.CHANGES, all) : run.act(all);
@@ -253,7 +319,10 @@ final class Aftercare {
     }
 
     private String names(Set<String> without) {
-        return spec.nodes().stream().map(NodeSpec::name).filter(node -> !without.contains(node)).collect(Collectors.joining(", "));
+        return spec.nodes().stream()
+                .map(NodeSpec::name)
+                .filter(node -> !without.contains(node))
+                .collect(Collectors.joining(", "));
     }
 
     /**

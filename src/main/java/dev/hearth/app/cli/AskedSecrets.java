@@ -21,7 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Asks for the secrets that nobody gave, each by its name in the secrets file. Without a terminal nothing is asked, and what needs one says so. */
+/**
+ * Asks for the secrets that nobody gave, each by its name in the secrets file. Without a terminal nothing is asked, and
+ * what needs one says so.
+ */
 final class AskedSecrets {
     private final SecretStore store;
     private final RemoteHosts hosts;
@@ -93,8 +96,8 @@ final class AskedSecrets {
     }
 
     /**
-     * What opens the recovery kit. One that is about to be chosen is asked for twice: nobody could correct a slip of the finger, because the
-     * same one would open the kit here and nowhere else.
+     * What opens the recovery kit. One that is about to be chosen is asked for twice: nobody could correct a slip of
+     * the finger, because the same one would open the kit here and nowhere else.
      */
     void kit(RecoverySpec recovery, boolean chosenNow) {
         if (recovery.restore() != null) {
@@ -122,7 +125,10 @@ final class AskedSecrets {
         }
     }
 
-    /** @param before by the last part of their names, those of the node before: most people have one for all, and an empty line says so */
+    /**
+     * @param before by the last part of their names, those of the node before: most people have one for all, and an
+     *     empty line says so
+     */
     private void fill(SecretRef ref, Map<String, SecretRef> before) {
         String kind = ref.name().substring(ref.name().lastIndexOf('/') + 1);
         SecretRef same = before.get(kind);
@@ -131,7 +137,8 @@ final class AskedSecrets {
         } else if (store.find(ref).isEmpty()) {
             char[] typed = prompt.ask(texts.get("cli.secret.same", Map.of("name", ref.name(), "before", same.name())));
             if (typed != null) {
-                (typed.length == 0 ? store.find(same) : Optional.of(Secret.of(new String(typed)))).ifPresent(secret -> store.put(ref, secret));
+                (typed.length == 0 ? store.find(same) : Optional.of(Secret.of(new String(typed))))
+                        .ifPresent(secret -> store.put(ref, secret));
             }
         }
         if (store.find(ref).isPresent()) {
@@ -146,7 +153,10 @@ final class AskedSecrets {
     }
 
     private Optional<Secret> ask(String name) {
-        return Optional.ofNullable(prompt.ask(name)).map(String::new).map(Secret::of).filter(typed -> !typed.isEmpty());
+        return Optional.ofNullable(prompt.ask(name))
+                .map(String::new)
+                .map(Secret::of)
+                .filter(typed -> !typed.isEmpty());
     }
 
     /** Where a person types what nobody else sees. */

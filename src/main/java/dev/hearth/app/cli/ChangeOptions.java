@@ -5,10 +5,14 @@ import picocli.CommandLine.Option;
 
 /** What every command that changes something takes. */
 final class ChangeOptions {
-    @Option(names = "--take-over", description = "go on where another Hearth was that has not been heard of for a minute")
+    @Option(
+            names = "--take-over",
+            description = "go on where another Hearth was that has not been heard of for a minute")
     boolean takeOver;
 
-    @Option(names = "--no-diagnosis", description = "after a failure, do not ask the machines what is behind it, which takes up to half a minute")
+    @Option(
+            names = "--no-diagnosis",
+            description = "after a failure, do not ask the machines what is behind it, which takes up to half a minute")
     boolean noDiagnosis;
 
     HearthCommand.Work then(HearthCommand.Work work) {

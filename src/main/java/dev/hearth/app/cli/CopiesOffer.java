@@ -20,7 +20,8 @@ final class CopiesOffer {
         this.terminal = terminal;
     }
 
-    int answer(Path file, MoreCopies.@Nullable What push, MoreCopies.@Nullable What ignore) throws ProblemException, InterruptedException {
+    int answer(Path file, MoreCopies.@Nullable What push, MoreCopies.@Nullable What ignore)
+            throws ProblemException, InterruptedException {
         if (ignore != null) {
             run.bench().operations().declineCopies(run.spec(), ignore);
             terminal.say("cli.copies.ignored", Map.of());
@@ -29,7 +30,8 @@ final class CopiesOffer {
             plan(file);
         } else if (push != null) {
             Optional<String> commit = run.bench().operations().pushCopies(run.spec(), push);
-            terminal.say(commit.isPresent() ? "cli.copies.pushed" : "cli.copies.none", Map.of("commit", commit.orElse("")));
+            terminal.say(
+                    commit.isPresent() ? "cli.copies.pushed" : "cli.copies.none", Map.of("commit", commit.orElse("")));
         }
         if (push != null || ignore != null) {
             return ExitCodes.OK;
@@ -44,7 +46,8 @@ final class CopiesOffer {
 
     /** Argo CD follows the plan, so the plan asks for it and a run brings it. */
     private void plan(Path file) throws ProblemException {
-        boolean wanted = MoreCopies.forArgoCd(run.spec().platform(), run.spec().nodes().size());
+        boolean wanted =
+                MoreCopies.forArgoCd(run.spec().platform(), run.spec().nodes().size());
         if (wanted) {
             run.bench().planFiles().writeHighAvailability(file);
         }
@@ -56,7 +59,9 @@ final class CopiesOffer {
         try {
             for (MoreCopies offer : run.bench().operations().copies(run.spec())) {
                 print(offer);
-                terminal.say("cli.copies.push", Map.of("file", file.toString(), "what", offer.what().id()));
+                terminal.say(
+                        "cli.copies.push",
+                        Map.of("file", file.toString(), "what", offer.what().id()));
             }
         } catch (ProblemException e) {
             terminal.problem(e.problem());
@@ -69,11 +74,21 @@ final class CopiesOffer {
             terminal.line(new CopiesJson().line(run.bench().clock().instant(), offer));
             return;
         }
-        terminal.say("cli.copies", Map.of("title", terminal.texts().get("copies." + offer.what().id())));
+        terminal.say(
+                "cli.copies",
+                Map.of("title", terminal.texts().get("copies." + offer.what().id())));
         for (MoreCopies.Line line : offer.lines()) {
-            terminal.say("cli.copies.line",
-                    Map.of("path", line.path(), "line", String.valueOf(line.number()), "before", line.before().strip(), "after",
-                    line.after().strip()));
+            terminal.say(
+                    "cli.copies.line",
+                    Map.of(
+                            "path",
+                            line.path(),
+                            "line",
+                            String.valueOf(line.number()),
+                            "before",
+                            line.before().strip(),
+                            "after",
+                            line.after().strip()));
         }
     }
 }

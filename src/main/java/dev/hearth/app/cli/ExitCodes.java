@@ -10,11 +10,13 @@ public final class ExitCodes {
     /** {@code plan} and dry runs: there are changes; {@code kit check}: the kit is stale. */
     public static final int CHANGES = 2;
     /**
-     * Refused, or the checks found something that a person must decide; nothing was changed on any node. {@code status}, {@code kit check}: it could
-     * not look.
+     * Refused, or the checks found something that a person must decide; nothing was changed on any node.
+     * {@code status}, {@code kit check}: it could not look.
      */
     public static final int FINDINGS = 3;
-    /** The command was not understood (EX_USAGE of sysexits.h), or its plan file is missing or no plan that can be used. */
+    /**
+     * The command was not understood (EX_USAGE of sysexits.h), or its plan file is missing or no plan that can be used.
+     */
     public static final int USAGE = 64;
     /** Stopped by the user. */
     public static final int CANCELLED = 130;

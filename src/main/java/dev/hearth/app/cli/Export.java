@@ -19,16 +19,23 @@ import picocli.CommandLine.Parameters;
 /** Writes a plan as a shell script. Asks no machine, and needs no secret. */
 final class Export {
     @Parameters(index = "0", paramLabel = "FILE", description = "the plan file")
-    @Nullable Path plan;
+    @Nullable
+    Path plan;
 
-    @Option(names = "--to", paramLabel = "SCRIPT", description = "the script to write; it must not be there yet. Without it the script is printed")
-    @Nullable Path to;
+    @Option(
+            names = "--to",
+            paramLabel = "SCRIPT",
+            description = "the script to write; it must not be there yet. Without it the script is printed")
+    @Nullable
+    Path to;
 
     int on(Workbench bench, Terminal terminal) throws ProblemException, InterruptedException {
         if (to != null && Files.exists(to)) {
-            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", to.toString())).asException();
+            throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", to.toString()))
+                    .asException();
         }
-        Optional<ClusterSpec> spec = PlanInput.sound(bench.planFiles().read(Objects.requireNonNull(plan)), bench, terminal);
+        Optional<ClusterSpec> spec =
+                PlanInput.sound(bench.planFiles().read(Objects.requireNonNull(plan)), bench, terminal);
         if (spec.isEmpty()) {
             return ExitCodes.USAGE;
         }

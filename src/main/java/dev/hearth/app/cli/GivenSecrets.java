@@ -18,25 +18,36 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Passwords for the command line: from a file or the keychain, else {@link AskedSecrets}; never from arguments or the environment. */
+/**
+ * Passwords for the command line: from a file or the keychain, else {@link AskedSecrets}; never from arguments or the
+ * environment.
+ */
 final class GivenSecrets {
     private GivenSecrets() {}
 
-    /** @param given by full name, as {@code node1/sudo-password}, or by the part after the slash for all nodes that have no own */
+    /**
+     * @param given by full name, as {@code node1/sudo-password}, or by the part after the slash for all nodes that have
+     *     no own
+     */
     static void fill(SecretStore store, List<NodeSpec> nodes, Map<SecretRef, Secret> given) {
         given.forEach(store::put);
         for (SecretRef ref : refs(nodes)) {
-            Secret shared = given.get(new SecretRef(ref.name().substring(ref.name().lastIndexOf('/') + 1)));
+            Secret shared =
+                    given.get(new SecretRef(ref.name().substring(ref.name().lastIndexOf('/') + 1)));
             if (!given.containsKey(ref) && shared != null) {
                 store.put(ref, shared);
             }
         }
     }
 
-    /** What the user lets the keychain of this computer keep, for what is not given; a keychain that says nothing is told of, and stops nobody. */
+    /**
+     * What the user lets the keychain of this computer keep, for what is not given; a keychain that says nothing is
+     * told of, and stops nobody.
+     */
     static void recall(Workbench bench, ClusterDraft plan, Terminal terminal) throws InterruptedException {
         try {
-            Map<SecretRef, Secret> kept = Passwords.recalled(bench.keychain().read(plan.name().strip()).orElse(Map.of()), plan);
+            Map<SecretRef, Secret> kept = Passwords.recalled(
+                    bench.keychain().read(plan.name().strip()).orElse(Map.of()), plan);
             kept.keySet().removeAll(bench.secrets().given().keySet());
             kept.forEach(bench.secrets()::recall);
         } catch (ProblemException e) {
@@ -44,15 +55,19 @@ final class GivenSecrets {
         }
     }
 
-    /** Machines that a run has reached get their passwords again, too, where the keychain keeps them for this cluster. */
-    static void keep(Workbench bench, ClusterSpec spec, ClusterDraft plan, Terminal terminal) throws InterruptedException {
+    /**
+     * Machines that a run has reached get their passwords again, too, where the keychain keeps them for this cluster.
+     */
+    static void keep(Workbench bench, ClusterSpec spec, ClusterDraft plan, Terminal terminal)
+            throws InterruptedException {
         Map<SecretRef, Secret> given = new HashMap<>(bench.secrets().given());
         if (spec.platform() == null) {
             // no kit has proved it, and one that comes later would be written with it
             given.remove(SecretRef.recoveryPassphrase());
         }
         try {
-            Optional<Map<SecretRef, Secret>> kept = bench.keychain().read(plan.name().strip());
+            Optional<Map<SecretRef, Secret>> kept =
+                    bench.keychain().read(plan.name().strip());
             if (kept.isPresent()) {
                 Map<SecretRef, Secret> all = Passwords.recalled(kept.get(), plan);
                 all.putAll(given);

@@ -47,10 +47,22 @@ import picocli.CommandLine.UnmatchedArgumentException;
         description = "Turns a few Linux machines at home into a k3s HA cluster. Without a command the window opens.",
         exitCodeOnExecutionException = ExitCodes.FAILED)
 public final class HearthCommand implements Callable<Integer> {
-    /** What says before anything is changed that these are not the machines of the plan, or that another Hearth is at work on them. */
-    private static final Set<ProblemCode> REFUSALS = EnumSet.of(ProblemCode.CLUSTER_IS_ANOTHER, ProblemCode.NODE_FOREIGN_K3S, ProblemCode.SERVER_BEGAN_ANEW,
-            ProblemCode.SSH_HOST_KEY_CHANGED, ProblemCode.CLUSTER_BUSY, ProblemCode.CLUSTER_LOCK_STALE, ProblemCode.JOURNAL_BUSY, ProblemCode.NODE_NOT_IN_PLAN);
-    private static final Set<ProblemCode> NO_PLAN = EnumSet.of(ProblemCode.PLAN_FILE_UNREADABLE, ProblemCode.STORE_NEWER);
+    /**
+     * What says before anything is changed that these are not the machines of the plan, or that another Hearth is at
+     * work on them.
+     */
+    private static final Set<ProblemCode> REFUSALS = EnumSet.of(
+            ProblemCode.CLUSTER_IS_ANOTHER,
+            ProblemCode.NODE_FOREIGN_K3S,
+            ProblemCode.SERVER_BEGAN_ANEW,
+            ProblemCode.SSH_HOST_KEY_CHANGED,
+            ProblemCode.CLUSTER_BUSY,
+            ProblemCode.CLUSTER_LOCK_STALE,
+            ProblemCode.JOURNAL_BUSY,
+            ProblemCode.NODE_NOT_IN_PLAN);
+
+    private static final Set<ProblemCode> NO_PLAN =
+            EnumSet.of(ProblemCode.PLAN_FILE_UNREADABLE, ProblemCode.STORE_NEWER);
 
     static final String DRY_RUN = "--dry-run";
     static final String DRY_RUN_HELP = "only show what would be done. Exit code 2: something";
@@ -58,16 +70,22 @@ public final class HearthCommand implements Callable<Integer> {
     private final Supplier<? extends Workbench> home;
     private final Supplier<? extends Workbench> practice;
     private final Window window;
-    @Spec CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--self-check", description = "uses every part of this installation once, without a display, and says what is broken. Changes nothing")
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Option(
+            names = "--self-check",
+            description =
+                    "uses every part of this installation once, without a display, and says what is broken. Changes nothing")
     boolean selfCheck;
 
     @Option(names = "--self-check-commands", description = "the same without the window")
     boolean selfCheckCommands;
 
     @Parameters(arity = "0..1", paramLabel = "FILE", description = "a plan file: the window opens with it")
-    @Nullable Path plan;
+    @Nullable
+    Path plan;
 
     /**
      * @param home makes the workbench of the real home
@@ -80,8 +98,8 @@ public final class HearthCommand implements Callable<Integer> {
     }
 
     /**
-     * Ready to be executed. When a command is typed, it alone is made of its annotations: to make them all takes longer than the quickest of
-     * them runs.
+     * Ready to be executed. When a command is typed, it alone is made of its annotations: to make them all takes longer
+     * than the quickest of them runs.
      *
      * @param typed what follows the program's name
      */
@@ -108,7 +126,10 @@ public final class HearthCommand implements Callable<Integer> {
         return telling(strict(line));
     }
 
-    /** What cannot be read has the same exit code everywhere: picocli's own, 2, is an answer of {@code status} and {@code plan}. */
+    /**
+     * What cannot be read has the same exit code everywhere: picocli's own, 2, is an answer of {@code status} and
+     * {@code plan}.
+     */
     private static CommandLine strict(CommandLine line) {
         line.getCommandSpec().exitCodeOnInvalidInput(ExitCodes.USAGE);
         line.getSubcommands().values().forEach(HearthCommand::strict);
@@ -120,9 +141,13 @@ public final class HearthCommand implements Callable<Integer> {
         CommandLine.IParameterExceptionHandler people = line.getParameterExceptionHandler();
         return line.setParameterExceptionHandler((wrong, typed) -> {
             if (List.of(typed).contains(Terminal.JSON)) {
-                line.getOut().println(new EventJson()
-                        .line(Instant.now(),
-                        Problem.blocking(ProblemCode.COMMAND_NOT_UNDERSTOOD, Map.of("found", String.valueOf(wrong.getMessage())))));
+                line.getOut()
+                        .println(new EventJson()
+                                .line(
+                                        Instant.now(),
+                                        Problem.blocking(
+                                                ProblemCode.COMMAND_NOT_UNDERSTOOD,
+                                                Map.of("found", String.valueOf(wrong.getMessage())))));
             }
             return people.handleParseException(wrong, typed);
         });
@@ -139,7 +164,8 @@ public final class HearthCommand implements Callable<Integer> {
             throw new UnmatchedArgumentException(spec.commandLine(), List.of(plan.toString())) {
                 @Override
                 public String getMessage() {
-                    return "There is no command and no plan file '" + getUnmatched().getFirst() + "'";
+                    return "There is no command and no plan file '"
+                            + getUnmatched().getFirst() + "'";
                 }
             };
         }
@@ -155,51 +181,103 @@ public final class HearthCommand implements Callable<Integer> {
         }
     }
 
-    @Command(name = "plan", mixinStandardHelpOptions = true, description = "Shows what would be done. Exit code 0: nothing, 2: changes.")
+    @Command(
+            name = "plan",
+            mixinStandardHelpOptions = true,
+            description = "Shows what would be done. Exit code 0: nothing, 2: changes.")
     int plan(@Mixin PlanInput input) {
         return onPlan(input, false, run -> run.look(ExitCodes.CHANGES));
     }
 
-    @Command(name = "apply", mixinStandardHelpOptions = true, description = "Builds the cluster, or brings it to what the plan says.")
+    @Command(
+            name = "apply",
+            mixinStandardHelpOptions = true,
+            description = "Builds the cluster, or brings it to what the plan says.")
     int apply(@Mixin PlanInput input, @Mixin ChangeOptions after) {
         return onPlan(input, true, after.then(run -> new WaysIn(run, terminal()).after(run.apply())));
     }
 
-    @Command(name = "repair", mixinStandardHelpOptions = true, description = "Brings a cluster that stands to what the plan says. Never begins one.")
-    int repair(@Mixin PlanInput input, @Mixin ChangeOptions after,
-            @Option(names = "--new-sealing-key", description = "makes another key for Sealed Secrets, too, and writes the recovery kit with it") boolean newKey,
+    @Command(
+            name = "repair",
+            mixinStandardHelpOptions = true,
+            description = "Brings a cluster that stands to what the plan says. Never begins one.")
+    int repair(
+            @Mixin PlanInput input,
+            @Mixin ChangeOptions after,
+            @Option(
+                            names = "--new-sealing-key",
+                            description =
+                                    "makes another key for Sealed Secrets, too, and writes the recovery kit with it")
+                    boolean newKey,
             @Option(names = DRY_RUN, description = DRY_RUN_HELP) boolean dryRun) {
         return onPlan(input, !dryRun, after.then(run -> new Aftercare(run, terminal()).repair(newKey, dryRun)));
     }
 
-    @Command(name = "adopt", mixinStandardHelpOptions = true, description = "Writes a plan file of a cluster that other hands made. Looks, and changes nothing. Exit code 2: the plan lacks something.")
+    @Command(
+            name = "adopt",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Writes a plan file of a cluster that other hands made. Looks, and changes nothing. Exit code 2: the plan lacks something.")
     int adopt(@Mixin Adopt adopt) {
         return guarded(home, bench -> adopt.on(bench, terminal()));
     }
 
-    @Command(name = "export", mixinStandardHelpOptions = true, description = "Writes the plan of a new cluster as a shell script that builds it without Hearth. Asks no machine.")
+    @Command(
+            name = "export",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Writes the plan of a new cluster as a shell script that builds it without Hearth. Asks no machine.")
     int export(@Mixin Export export) {
         return guarded(home, bench -> export.on(bench, terminal()));
     }
 
-    @Command(name = "status", mixinStandardHelpOptions = true, exitCodeOnExecutionException = ExitCodes.FINDINGS,
-            description = "Asks a cluster how it is. Exit code 0: healthy, 1: degraded, 2: broken, 3: it could not be asked.")
-    int status(@Mixin PlanInput input,
-            @Option(names = "--steps", description = "looks at every step on every machine, too; what is not as planned is degraded") boolean steps) {
+    @Command(
+            name = "status",
+            mixinStandardHelpOptions = true,
+            exitCodeOnExecutionException = ExitCodes.FINDINGS,
+            description =
+                    "Asks a cluster how it is. Exit code 0: healthy, 1: degraded, 2: broken, 3: it could not be asked.")
+    int status(
+            @Mixin PlanInput input,
+            @Option(
+                            names = "--steps",
+                            description =
+                                    "looks at every step on every machine, too; what is not as planned is degraded")
+                    boolean steps) {
         return steps ? onPlan(input, false, PlanRun::status) : onCluster(input, PlanRun::works);
     }
 
-    @Command(name = "practice", mixinStandardHelpOptions = true, description = "Builds a cluster on a simulated homelab.")
+    @Command(
+            name = "practice",
+            mixinStandardHelpOptions = true,
+            description = "Builds a cluster on a simulated homelab.")
     int practice(
             @Option(names = "--headless", description = "without a window, as text") boolean headless,
             @Option(names = "--json", description = "events as JSON lines") boolean json) {
-        return headless ? on(practice, bench -> practiceSpec(bench), true, KeyOptions.acceptingNew(), json, PlanRun::apply) : open(new Opening.Practice());
+        return headless
+                ? on(practice, bench -> practiceSpec(bench), true, KeyOptions.acceptingNew(), json, PlanRun::apply)
+                : open(new Opening.Practice());
     }
 
-    @Command(name = "add-node", mixinStandardHelpOptions = true, description = "Adds a node to the plan file, shows what would be done, and does it.")
-    int addNode(@Mixin PlanInput input, @Mixin NewNode node, @Mixin ChangeOptions after,
-            @Option(names = "--accept-firewall-rules", description = "let the firewalls of the other nodes get the rules that it needs there") boolean acceptRules) {
-        return on(home, bench -> input.read(node.in(bench.planFiles().read(input.file())), bench, terminal(), PlanInput.Needs.PLATFORM), false, input.keys, input.json,
+    @Command(
+            name = "add-node",
+            mixinStandardHelpOptions = true,
+            description = "Adds a node to the plan file, shows what would be done, and does it.")
+    int addNode(
+            @Mixin PlanInput input,
+            @Mixin NewNode node,
+            @Mixin ChangeOptions after,
+            @Option(
+                            names = "--accept-firewall-rules",
+                            description = "let the firewalls of the other nodes get the rules that it needs there")
+                    boolean acceptRules) {
+        return on(
+                home,
+                bench -> input.read(
+                        node.in(bench.planFiles().read(input.file())), bench, terminal(), PlanInput.Needs.PLATFORM),
+                false,
+                input.keys,
+                input.json,
                 after.then(run -> {
                     PlatformSpec platform = run.spec().platform();
                     if (platform != null) {
@@ -210,39 +288,85 @@ public final class HearthCommand implements Callable<Integer> {
                 }));
     }
 
-    @Command(name = "remove-node", mixinStandardHelpOptions = true, description = "Takes a node out of the cluster: pods, etcd member, k3s, plan file.")
+    @Command(
+            name = "remove-node",
+            mixinStandardHelpOptions = true,
+            description = "Takes a node out of the cluster: pods, etcd member, k3s, plan file.")
     int removeNode(
-            @Mixin PlanInput input, @Mixin ChangeOptions after, @Parameters(index = "1", paramLabel = "NODE", description = "its name") String node,
-            @Option(names = "--confirm", paramLabel = "NODE", description = "its name once more") @Nullable String confirm,
-            @Option(names = "--accept-quorum", description = "go on although fewer servers may fail afterwards") boolean acceptQuorum,
-            @Option(names = "--accept-volume-loss", description = "go on although volumes are on its disk alone, and lost with it") boolean acceptVolumes,
+            @Mixin PlanInput input,
+            @Mixin ChangeOptions after,
+            @Parameters(index = "1", paramLabel = "NODE", description = "its name") String node,
+            @Option(names = "--confirm", paramLabel = "NODE", description = "its name once more") @Nullable
+                    String confirm,
+            @Option(names = "--accept-quorum", description = "go on although fewer servers may fail afterwards")
+                    boolean acceptQuorum,
+            @Option(
+                            names = "--accept-volume-loss",
+                            description = "go on although volumes are on its disk alone, and lost with it")
+                    boolean acceptVolumes,
             @Option(names = DRY_RUN, description = DRY_RUN_HELP) boolean dryRun) {
-        return onStanding(input, PlanInput.Needs.NODES, after.then(run -> new Aftercare(run, terminal())
-                .remove(input.file(), node, new Aftercare.Consent(confirm, dryRun), new Concessions(acceptQuorum, acceptVolumes))));
+        return onStanding(
+                input,
+                PlanInput.Needs.NODES,
+                after.then(run -> new Aftercare(run, terminal())
+                        .remove(
+                                input.file(),
+                                node,
+                                new Aftercare.Consent(confirm, dryRun),
+                                new Concessions(acceptQuorum, acceptVolumes))));
     }
 
-    @Command(name = "uninstall", mixinStandardHelpOptions = true, description = "Removes k3s and all that Hearth wrote from all nodes. The cluster is gone then.")
+    @Command(
+            name = "uninstall",
+            mixinStandardHelpOptions = true,
+            description = "Removes k3s and all that Hearth wrote from all nodes. The cluster is gone then.")
     int uninstall(
-            @Mixin PlanInput input, @Mixin ChangeOptions after, @Option(names = "--confirm", paramLabel = "CLUSTER", description = "the cluster's name") @Nullable String confirm,
+            @Mixin PlanInput input,
+            @Mixin ChangeOptions after,
+            @Option(names = "--confirm", paramLabel = "CLUSTER", description = "the cluster's name") @Nullable
+                    String confirm,
             @Option(names = DRY_RUN, description = DRY_RUN_HELP) boolean dryRun) {
-        return onStanding(input, PlanInput.Needs.NODES, after.then(run -> new Aftercare(run, terminal()).uninstall(new Aftercare.Consent(confirm, dryRun))));
+        return onStanding(
+                input,
+                PlanInput.Needs.NODES,
+                after.then(run -> new Aftercare(run, terminal()).uninstall(new Aftercare.Consent(confirm, dryRun))));
     }
 
-    @Command(name = "upgrade", mixinStandardHelpOptions = true, description = "Brings k3s to the planned patch: a snapshot of etcd, then one node at a time.")
-    int upgrade(@Mixin PlanInput input, @Mixin ChangeOptions after, @Option(names = DRY_RUN, description = DRY_RUN_HELP) boolean dryRun) {
-        return onStanding(input, PlanInput.Needs.NODES, after.then(run -> new Aftercare(run, terminal()).upgrade(dryRun)));
+    @Command(
+            name = "upgrade",
+            mixinStandardHelpOptions = true,
+            description = "Brings k3s to the planned patch: a snapshot of etcd, then one node at a time.")
+    int upgrade(
+            @Mixin PlanInput input,
+            @Mixin ChangeOptions after,
+            @Option(names = DRY_RUN, description = DRY_RUN_HELP) boolean dryRun) {
+        return onStanding(
+                input, PlanInput.Needs.NODES, after.then(run -> new Aftercare(run, terminal()).upgrade(dryRun)));
     }
 
-    @Command(name = "drill", mixinStandardHelpOptions = true, description = "Moves the shared address to another server and measures how long the API is silent.")
+    @Command(
+            name = "drill",
+            mixinStandardHelpOptions = true,
+            description = "Moves the shared address to another server and measures how long the API is silent.")
     int drill(@Mixin PlanInput input, @Mixin ChangeOptions after) {
         return onStanding(input, PlanInput.Needs.NODES, after.then(run -> new Aftercare(run, terminal()).drill()));
     }
 
-    @Command(name = "copies", mixinStandardHelpOptions = true,
-            description = "From three nodes on: what there could be more copies of. Shows prepared commits. Exit code 2: there are some.")
-    int copies(@Mixin PlanInput input,
-            @Option(names = "--push", paramLabel = "WHAT", description = "makes that commit and pushes it (argocd: asks for it in FILE): ${COMPLETION-CANDIDATES}") MoreCopies.@Nullable What push,
-            @Option(names = "--ignore", paramLabel = "WHAT", description = "never offers it again for this cluster") MoreCopies.@Nullable What ignore) {
+    @Command(
+            name = "copies",
+            mixinStandardHelpOptions = true,
+            description =
+                    "From three nodes on: what there could be more copies of. Shows prepared commits. Exit code 2: there are some.")
+    int copies(
+            @Mixin PlanInput input,
+            @Option(
+                            names = "--push",
+                            paramLabel = "WHAT",
+                            description =
+                                    "makes that commit and pushes it (argocd: asks for it in FILE): ${COMPLETION-CANDIDATES}")
+                    MoreCopies.@Nullable What push,
+            @Option(names = "--ignore", paramLabel = "WHAT", description = "never offers it again for this cluster")
+                    MoreCopies.@Nullable What ignore) {
         // a refusal is written down here
         boolean asksRepository = push != null || ignore == null;
         return alone(input, asksRepository, run -> new CopiesOffer(run, terminal()).answer(input.file(), push, ignore));
@@ -253,11 +377,15 @@ public final class HearthCommand implements Callable<Integer> {
     }
 
     int onSnapshots(PlanInput input, Function<Aftercare, Work> work) {
-        return onStanding(input, PlanInput.Needs.NODES, run -> work.apply(new Aftercare(run, terminal())).on(run));
+        return onStanding(
+                input,
+                PlanInput.Needs.NODES,
+                run -> work.apply(new Aftercare(run, terminal())).on(run));
     }
 
     private int onStanding(PlanInput input, PlanInput.Needs needs, Work work) {
-        return on(home, bench -> input.read(bench, terminal(), needs), needs.repository(), input.keys, input.json, work);
+        return on(
+                home, bench -> input.read(bench, terminal(), needs), needs.repository(), input.keys, input.json, work);
     }
 
     private Optional<ClusterSpec> practiceSpec(Workbench bench) {
@@ -273,12 +401,14 @@ public final class HearthCommand implements Callable<Integer> {
             if (read.isEmpty()) {
                 return ExitCodes.USAGE;
             }
-            boolean open = !asksRepository || opensRepository(bench, input, read.get().platform());
+            boolean open =
+                    !asksRepository || opensRepository(bench, input, read.get().platform());
             return open ? work.on(new PlanRun(bench, terminal(), read.get(), input.json)) : unable();
         });
     }
 
-    private boolean opensRepository(Workbench bench, PlanInput input, @Nullable PlatformSpec platform) throws ProblemException, InterruptedException {
+    private boolean opensRepository(Workbench bench, PlanInput input, @Nullable PlatformSpec platform)
+            throws ProblemException, InterruptedException {
         if (platform == null) {
             return true;
         }
@@ -291,8 +421,8 @@ public final class HearthCommand implements Callable<Integer> {
     }
 
     /**
-     * As {@link #alone}; where this computer has no kubeconfig of the cluster that holds, its servers are asked for it, and people for what opens
-     * these.
+     * As {@link #alone}; where this computer has no kubeconfig of the cluster that holds, its servers are asked for it,
+     * and people for what opens these.
      */
     private int onCluster(PlanInput input, Work work) {
         return guarded(home, bench -> {
@@ -311,11 +441,20 @@ public final class HearthCommand implements Callable<Integer> {
 
     private static boolean opensCluster(Workbench bench, Path kubeconfig) throws ProblemException {
         return bench.kubeconfigs().authority(kubeconfig).isPresent()
-                && K3sCertificate.ended(bench.kubeconfigs().load(kubeconfig), kubeconfig.toString(), bench.clock().instant()).isEmpty();
+                && K3sCertificate.ended(
+                                bench.kubeconfigs().load(kubeconfig),
+                                kubeconfig.toString(),
+                                bench.clock().instant())
+                        .isEmpty();
     }
 
     private int onPlan(PlanInput input, boolean keep, Work work) {
-        return on(home, bench -> input.read(bench, terminal(), keep ? PlanInput.Needs.PLATFORM : PlanInput.Needs.LOOK), true, input.keys, input.json,
+        return on(
+                home,
+                bench -> input.read(bench, terminal(), keep ? PlanInput.Needs.PLATFORM : PlanInput.Needs.LOOK),
+                true,
+                input.keys,
+                input.json,
                 run -> keep ? keeping(run, input, work) : work.on(run));
     }
 
@@ -323,7 +462,9 @@ public final class HearthCommand implements Callable<Integer> {
         ClusterDraft read = run.bench().planFiles().read(input.file()).draft();
         Optional<Problem> closed = new KitProof(run.bench(), run.spec()).against(read);
         closed.ifPresent(terminal()::problem);
-        int code = closed.isPresent() ? ExitCodes.FINDINGS : work.on(run.keeping(new KeptPlan(run.bench().clusters(), read)));
+        int code = closed.isPresent()
+                ? ExitCodes.FINDINGS
+                : work.on(run.keeping(new KeptPlan(run.bench().clusters(), read)));
         if (code == ExitCodes.OK) {
             GivenSecrets.keep(run.bench(), run.spec(), read, terminal());
         }
@@ -331,13 +472,21 @@ public final class HearthCommand implements Callable<Integer> {
     }
 
     /** @param repository whether it speaks to the repository, too */
-    private int on(Supplier<? extends Workbench> source, Reading reading, boolean repository, KeyOptions keys, boolean json, Work work) {
+    private int on(
+            Supplier<? extends Workbench> source,
+            Reading reading,
+            boolean repository,
+            KeyOptions keys,
+            boolean json,
+            Work work) {
         return guarded(source, bench -> {
             Optional<ClusterSpec> read = reading.of(bench);
             if (read.isEmpty()) {
                 return ExitCodes.USAGE;
             }
-            return keys(bench, keys).trustAll(read.get(), repository) ? work.on(new PlanRun(bench, terminal(), read.get(), json)) : unable();
+            return keys(bench, keys).trustAll(read.get(), repository)
+                    ? work.on(new PlanRun(bench, terminal(), read.get(), json))
+                    : unable();
         });
     }
 
@@ -346,7 +495,9 @@ public final class HearthCommand implements Callable<Integer> {
             return work.on(bench);
         } catch (ProblemException e) {
             terminal().problem(e.problem());
-            return NO_PLAN.contains(e.problem().code()) ? ExitCodes.USAGE : REFUSALS.contains(e.problem().code()) ? ExitCodes.FINDINGS : unable();
+            return NO_PLAN.contains(e.problem().code())
+                    ? ExitCodes.USAGE
+                    : REFUSALS.contains(e.problem().code()) ? ExitCodes.FINDINGS : unable();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCodes.CANCELLED;
@@ -354,7 +505,11 @@ public final class HearthCommand implements Callable<Integer> {
     }
 
     private Terminal terminal() {
-        return new Terminal(spec.commandLine().getOut(), spec.commandLine().getErr(), Texts.in(Locale.getDefault()), typed().hasMatchedOption(Terminal.JSON));
+        return new Terminal(
+                spec.commandLine().getOut(),
+                spec.commandLine().getErr(),
+                Texts.in(Locale.getDefault()),
+                typed().hasMatchedOption(Terminal.JSON));
     }
 
     /** Of a command that could not do its work: 1 of {@code status} is an answer. */

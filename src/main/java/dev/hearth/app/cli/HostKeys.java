@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks once for the key of each host and pins it. Of a pinned one nothing is asked unless its key was given: the session itself refuses another key.
+ * Asks once for the key of each host and pins it. Of a pinned one nothing is asked unless its key was given: the
+ * session itself refuses another key.
  */
 final class HostKeys {
     private final RemoteHosts hosts;
@@ -40,13 +41,17 @@ final class HostKeys {
      * Whether every host that answers is trusted now; one that does not answer is left to the checks to tell.
      *
      * @param repository whether its host is spoken to, too
-     * @throws ProblemException SSH_HOST_KEY_CHANGED where a host has another key than the one that was given for it, NODE_NOT_IN_PLAN
+     * @throws ProblemException SSH_HOST_KEY_CHANGED where a host has another key than the one that was given for it,
+     *     NODE_NOT_IN_PLAN
      */
     boolean trustAll(ClusterSpec spec, boolean repository) throws ProblemException, InterruptedException {
         Map<SshAccess, String> nodes = new LinkedHashMap<>();
         spec.nodes().forEach(node -> way(node).forEach(nodes::putIfAbsent));
-        Map<SshAccess, String> git = spec.platform() == null ? Map.of() : way(spec.platform().git());
-        requireMeant(Stream.concat(nodes.entrySet().stream(), git.entrySet().stream()).flatMap(way -> Stream.of(way.getValue(), way.getKey().host())).toList());
+        Map<SshAccess, String> git =
+                spec.platform() == null ? Map.of() : way(spec.platform().git());
+        requireMeant(Stream.concat(nodes.entrySet().stream(), git.entrySet().stream())
+                .flatMap(way -> Stream.of(way.getValue(), way.getKey().host()))
+                .toList());
         boolean all = trust(nodes, ProblemCode.SSH_HOST_KEY_UNKNOWN);
         return (!repository || trust(git, ProblemCode.GIT_HOST_KEY_UNKNOWN)) && all;
     }
@@ -63,15 +68,29 @@ final class HostKeys {
 
     /** A key for a name that is nobody's would be taken for one that holds. */
     private void requireMeant(List<String> names) throws ProblemException {
-        Optional<String> nobody = options.given.keySet().stream().filter(name -> !names.contains(name)).findFirst();
+        Optional<String> nobody = options.given.keySet().stream()
+                .filter(name -> !names.contains(name))
+                .findFirst();
         if (nobody.isPresent()) {
-            throw Problem.blocking(ProblemCode.NODE_NOT_IN_PLAN, Map.of("code", "host-key", "found", nobody.get(),
-                    "nodes", names.stream().filter(name -> !name.isEmpty()).distinct().collect(Collectors.joining(", ")))).asException();
+            throw Problem.blocking(
+                            ProblemCode.NODE_NOT_IN_PLAN,
+                            Map.of(
+                                    "code",
+                                    "host-key",
+                                    "found",
+                                    nobody.get(),
+                                    "nodes",
+                                    names.stream()
+                                            .filter(name -> !name.isEmpty())
+                                            .distinct()
+                                            .collect(Collectors.joining(", "))))
+                    .asException();
         }
     }
 
     /** @param ways with the names of nodes; empty for other hosts */
-    private boolean trust(Map<SshAccess, String> ways, ProblemCode unknown) throws ProblemException, InterruptedException {
+    private boolean trust(Map<SshAccess, String> ways, ProblemCode unknown)
+            throws ProblemException, InterruptedException {
         boolean all = true;
         for (Map.Entry<SshAccess, String> way : ways.entrySet()) {
             SshAccess access = way.getKey();
@@ -87,10 +106,12 @@ final class HostKeys {
                     hosts.pin(access, key);
                 } else if (key.trust() == HostKey.Trust.UNKNOWN) {
                     all = false;
-                    terminal.problem(Problem.blocking(unknown, Map.of("host", access.host(), "fingerprint", key.fingerprint())));
+                    terminal.problem(
+                            Problem.blocking(unknown, Map.of("host", access.host(), "fingerprint", key.fingerprint())));
                 }
             } catch (ProblemException e) {
-                if (e.problem().code() == ProblemCode.SSH_HOST_KEY_CHANGED || e.problem().code() == ProblemCode.STORE_UNWRITABLE) {
+                if (e.problem().code() == ProblemCode.SSH_HOST_KEY_CHANGED
+                        || e.problem().code() == ProblemCode.STORE_UNWRITABLE) {
                     throw e;
                 }
             }
@@ -101,8 +122,11 @@ final class HostKeys {
     /** The key that was given and no other, also in the place of one that was pinned. */
     private void take(SshAccess access, HostKey key, String given) throws ProblemException {
         if (!key.fingerprint().equals(given)) {
-            throw Problem.blocking(ProblemCode.SSH_HOST_KEY_CHANGED, Map.of("host", access.host(), "pinned", given, "found", key.fingerprint()))
-                    .retry(Retry.NEVER).asException();
+            throw Problem.blocking(
+                            ProblemCode.SSH_HOST_KEY_CHANGED,
+                            Map.of("host", access.host(), "pinned", given, "found", key.fingerprint()))
+                    .retry(Retry.NEVER)
+                    .asException();
         }
         if (key.trust() != HostKey.Trust.PINNED) {
             hosts.pin(access, key);
@@ -121,7 +145,9 @@ final class HostKeys {
 
     /** Nobody logs in there: the key is asked for and pinned where adapter.git looks for it. */
     private static Map<SshAccess, String> way(GitTarget git) {
-        return git instanceof GitTarget.Ssh ssh ? Map.of(new SshAccess(ssh.host(), ssh.port(), ssh.user(), new SshAccess.Login.Agent(), null, null), "") : Map.of();
+        return git instanceof GitTarget.Ssh ssh
+                ? Map.of(new SshAccess(ssh.host(), ssh.port(), ssh.user(), new SshAccess.Login.Agent(), null, null), "")
+                : Map.of();
     }
 
     private static Map<String, String> values(SshAccess access, HostKey key) {
@@ -137,7 +163,13 @@ final class HostKeys {
         if (console == null) {
             return false;
         }
-        String answer = console.readLine("%s ", terminal.texts().get(unknown == ProblemCode.GIT_HOST_KEY_UNKNOWN ? "cli.hostkey.ask.git" : "cli.hostkey.ask", values));
-        return answer != null && answer.strip().equalsIgnoreCase(terminal.texts().get("cli.yes"));
+        String answer = console.readLine(
+                "%s ",
+                terminal.texts()
+                        .get(
+                                unknown == ProblemCode.GIT_HOST_KEY_UNKNOWN ? "cli.hostkey.ask.git" : "cli.hostkey.ask",
+                                values));
+        return answer != null
+                && answer.strip().equalsIgnoreCase(terminal.texts().get("cli.yes"));
     }
 }

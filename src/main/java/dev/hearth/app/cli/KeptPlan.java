@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A plan that becomes the cluster's with its run: the window shows it, and the recovery kit holds it. Where the run ends before it does
- * anything but download, the one from before is the cluster's again.
+ * A plan that becomes the cluster's with its run: the window shows it, and the recovery kit holds it. Where the run
+ * ends before it does anything but download, the one from before is the cluster's again.
  */
 final class KeptPlan implements Consumer<Entry> {
     private final ClusterStore store;

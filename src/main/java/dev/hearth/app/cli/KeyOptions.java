@@ -6,13 +6,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** Host keys that are trusted without a question. Another key than before is trusted only when it is named: nobody has compared "whatever comes". */
+/**
+ * Host keys that are trusted without a question. Another key than before is trusted only when it is named: nobody has
+ * compared "whatever comes".
+ */
 final class KeyOptions {
-    @Option(names = "--accept-new-host-keys", description = "trust the key of a host that was never seen, as ssh's StrictHostKeyChecking=accept-new")
+    @Option(
+            names = "--accept-new-host-keys",
+            description = "trust the key of a host that was never seen, as ssh's StrictHostKeyChecking=accept-new")
     boolean acceptNew;
 
-    @Option(names = "--host-key", paramLabel = "MACHINE=SHA256:...",
-            description = "trust this key of this node or host, and no other; also where another one was trusted, because the machine was replaced or installed anew")
+    @Option(
+            names = "--host-key",
+            paramLabel = "MACHINE=SHA256:...",
+            description =
+                    "trust this key of this node or host, and no other; also where another one was trusted, because the machine was replaced or installed anew")
     Map<String, String> given = new TreeMap<>();
 
     static KeyOptions acceptingNew() {

@@ -7,16 +7,26 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 
 /** {@code hearth kit}: what can be asked of a recovery kit. */
-@Command(name = "kit", mixinStandardHelpOptions = true, synopsisSubcommandLabel = "COMMAND", description = "Asks something of a recovery kit.")
+@Command(
+        name = "kit",
+        mixinStandardHelpOptions = true,
+        synopsisSubcommandLabel = "COMMAND",
+        description = "Asks something of a recovery kit.")
 final class KitCommand {
-    @ParentCommand @Nullable HearthCommand hearth;
+    @ParentCommand
+    @Nullable
+    HearthCommand hearth;
 
-    @Command(name = "check", mixinStandardHelpOptions = true, exitCodeOnExecutionException = ExitCodes.FINDINGS,
-            description = "Whether a kit would bring the cluster back. Exit code 0: yes, 1: no, 2: not all of it, 3: it could not be asked.")
+    @Command(
+            name = "check",
+            mixinStandardHelpOptions = true,
+            exitCodeOnExecutionException = ExitCodes.FINDINGS,
+            description =
+                    "Whether a kit would bring the cluster back. Exit code 0: yes, 1: no, 2: not all of it, 3: it could not be asked.")
     int check(
             @Parameters(index = "0", paramLabel = "KIT", description = "the kit, wherever its copy is") Path kit,
             @Parameters(index = "1", paramLabel = "FILE", description = "the plan file") Path plan,

@@ -15,14 +15,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Opens the recovery kit before anything is changed: a run comes to it last, and may know the file and never try the passphrase. Where a node
- * joins, the plan is written into it anew, and that needs a passphrase.
+ * Opens the recovery kit before anything is changed: a run comes to it last, and may know the file and never try the
+ * passphrase. Where a node joins, the plan is written into it anew, and that needs a passphrase.
  */
 record KitProof(Workbench bench, ClusterSpec spec) {
     /** @param coming what becomes the cluster's plan */
     Optional<Problem> against(ClusterDraft coming) throws InterruptedException {
         PlatformSpec platform = spec.platform();
-        boolean given = bench.secrets().find(SecretRef.recoveryPassphrase()).filter(secret -> !secret.isEmpty()).isPresent();
+        boolean given = bench.secrets()
+                .find(SecretRef.recoveryPassphrase())
+                .filter(secret -> !secret.isEmpty())
+                .isPresent();
         if (platform == null || (!given && joinsNobody(coming))) {
             return Optional.empty();
         }
@@ -39,8 +42,11 @@ record KitProof(Workbench bench, ClusterSpec spec) {
     /** Then the machines come first, and the kit's own step tells. */
     private boolean joinsNobody(ClusterDraft coming) {
         try {
-            List<String> before = bench.clusters().load(spec.name()).nodes().stream().map(node -> node.name().strip()).toList();
-            return coming.nodes().stream().allMatch(node -> before.contains(node.name().strip()));
+            List<String> before = bench.clusters().load(spec.name()).nodes().stream()
+                    .map(node -> node.name().strip())
+                    .toList();
+            return coming.nodes().stream()
+                    .allMatch(node -> before.contains(node.name().strip()));
         } catch (ProblemException e) {
             return false;
         }

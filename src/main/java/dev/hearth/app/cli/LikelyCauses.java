@@ -24,7 +24,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Hears which steps of a run fail, and says after its end what is most likely behind them, as the window's card of a failure does. */
+/**
+ * Hears which steps of a run fail, and says after its end what is most likely behind them, as the window's card of a
+ * failure does.
+ */
 final class LikelyCauses implements Consumer<Entry> {
     /** A whole look at five nodes takes up to 15 s; a command should not end much later than its run. */
     private static final Duration MOST = Duration.ofSeconds(30);
@@ -49,18 +52,24 @@ final class LikelyCauses implements Consumer<Entry> {
         }
     }
 
-    /** Waits for the machines' answers, though not for long; says nothing of failures that name their cause themselves. */
+    /**
+     * Waits for the machines' answers, though not for long; says nothing of failures that name their cause themselves.
+     */
     void tell(boolean json) throws InterruptedException {
         Map<StepId, Diagnosis.Failure> failures = new LinkedHashMap<>();
-        failed.forEach((step, problem) -> prepared.plan().ordinal(step).ifPresent(at -> failures.put(step, prepared.failure(at, problem))));
+        failed.forEach((step, problem) ->
+                prepared.plan().ordinal(step).ifPresent(at -> failures.put(step, prepared.failure(at, problem))));
         if (failures.isEmpty()) {
             return;
         }
-        FutureTask<Diagnosis.Sight> look = new FutureTask<>(() -> bench.diagnosis().look(prepared.spec(), List.copyOf(failures.values())));
+        FutureTask<Diagnosis.Sight> look =
+                new FutureTask<>(() -> bench.diagnosis().look(prepared.spec(), List.copyOf(failures.values())));
         Thread.ofVirtual().name("diagnosis").start(look);
         Optional<Diagnosis.Sight> seen = seen(look, json);
         Map<List<Finding>, List<StepId>> causes = new LinkedHashMap<>();
-        seen.ifPresent(sight -> failures.forEach((step, failure) -> causes.computeIfAbsent(sight.causes(failure), none -> new ArrayList<>()).add(step)));
+        seen.ifPresent(sight -> failures.forEach(
+                (step, failure) -> causes.computeIfAbsent(sight.causes(failure), none -> new ArrayList<>())
+                        .add(step)));
         causes.remove(List.<Finding>of());
         causes.forEach((found, steps) -> {
             if (json) {
@@ -97,14 +106,23 @@ final class LikelyCauses implements Consumer<Entry> {
     private void tell(List<StepId> steps, List<Finding> causes) {
         Finding first = causes.getFirst();
         Problem problem = Objects.requireNonNull(first.problem());
-        terminal.say("cli.cause.first",
-                Map.of("steps", steps.stream().map(StepId::value).collect(Collectors.joining(", ")), "cause",
-                ProblemText.of(problem, terminal.texts()).title()));
+        terminal.say(
+                "cli.cause.first",
+                Map.of(
+                        "steps",
+                        steps.stream().map(StepId::value).collect(Collectors.joining(", ")),
+                        "cause",
+                        ProblemText.of(problem, terminal.texts()).title()));
         terminal.problem(problem);
         if (prepared.builds() && !first.mended(prepared.spec().decisions())) {
             terminal.offers(first.offers());
         }
-        causes.stream().skip(1).map(Finding::problem).filter(Objects::nonNull).map(some -> ProblemText.of(some, terminal.texts()))
-                .forEach(other -> terminal.say("cli.cause.other", Map.of("cause", other.title(), "found", other.found())));
+        causes.stream()
+                .skip(1)
+                .map(Finding::problem)
+                .filter(Objects::nonNull)
+                .map(some -> ProblemText.of(some, terminal.texts()))
+                .forEach(other ->
+                        terminal.say("cli.cause.other", Map.of("cause", other.title(), "found", other.found())));
     }
 }

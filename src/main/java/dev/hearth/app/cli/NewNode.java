@@ -20,7 +20,10 @@ final class NewNode {
     @Option(names = "--host", required = true, paramLabel = "HOST", description = "its name or address for SSH")
     String host = "";
 
-    @Option(names = "--address", paramLabel = "ADDRESS", description = "its address on the LAN, when the host is a name")
+    @Option(
+            names = "--address",
+            paramLabel = "ADDRESS",
+            description = "its address on the LAN, when the host is a name")
     String address = "";
 
     @Option(names = "--role", paramLabel = "ROLE", description = "server or agent")
@@ -33,13 +36,18 @@ final class NewNode {
     /** A plan with it; one that has it just so stays as it is. */
     PlanFiles.Read in(PlanFiles.Read plan) {
         ClusterDraft.Node node = new ClusterDraft.Node(name, host, address, role, "", login.ssh());
-        return plan.draft().nodes().contains(node) ? plan
-                : new PlanFiles.Read(plan.draft().withNodes(Stream.concat(plan.draft().nodes().stream(), Stream.of(node)).toList()), plan.problems());
+        return plan.draft().nodes().contains(node)
+                ? plan
+                : new PlanFiles.Read(
+                        plan.draft()
+                                .withNodes(Stream.concat(plan.draft().nodes().stream(), Stream.of(node))
+                                        .toList()),
+                        plan.problems());
     }
 
     /**
-     * Writes it into the plan file: now that nothing is in its way, because a plan with a node that cannot join is a trap. Where the run
-     * then changes nothing, it is taken out again.
+     * Writes it into the plan file: now that nothing is in its way, because a plan with a node that cannot join is a
+     * trap. Where the run then changes nothing, it is taken out again.
      */
     KeptPlan write(Workbench bench, Terminal terminal, Path file) throws ProblemException {
         PlanFiles.Read plan = bench.planFiles().read(file);

@@ -19,7 +19,8 @@ final class OpenSteps implements Consumer<Entry> {
         switch (entry.event()) {
             case Event.StepWouldAct ignored -> any = true;
             case Event.StepUnknown ignored -> any = true;
-            case Event.StepFailed failed -> foreign = foreign || failed.problem().code() == ProblemCode.KIT_OF_OTHER_CLUSTER;
+            case Event.StepFailed failed ->
+                foreign = foreign || failed.problem().code() == ProblemCode.KIT_OF_OTHER_CLUSTER;
             case Event.RunEnded ended -> {
                 none = !any && ended.outcome() == Event.Outcome.READY;
                 took = ended.took();

@@ -19,13 +19,16 @@ import picocli.CommandLine.Parameters;
 
 /** What every command on a plan file takes. */
 final class PlanInput {
-    static final String SECRETS = "a file of passwords that only you can read, one in each line: node1/sudo-password: VALUE";
+    static final String SECRETS =
+            "a file of passwords that only you can read, one in each line: node1/sudo-password: VALUE";
 
     @Parameters(index = "0", paramLabel = "FILE", description = "the plan file")
-    @Nullable Path file;
+    @Nullable
+    Path file;
 
     @Option(names = "--secrets", paramLabel = "FILE", description = SECRETS)
-    @Nullable Path secrets;
+    @Nullable
+    Path secrets;
 
     @Option(names = "--json", description = "events as JSON lines")
     boolean json;
@@ -54,15 +57,15 @@ final class PlanInput {
         }
     }
 
-    /**
-     * Reads and checks the plan, tells every problem, and fills the secrets. Empty when the plan cannot be used.
-     */
-    Optional<ClusterSpec> read(Workbench bench, Terminal terminal, Needs needs) throws ProblemException, InterruptedException {
+    /** Reads and checks the plan, tells every problem, and fills the secrets. Empty when the plan cannot be used. */
+    Optional<ClusterSpec> read(Workbench bench, Terminal terminal, Needs needs)
+            throws ProblemException, InterruptedException {
         return read(bench.planFiles().read(file()), bench, terminal, needs);
     }
 
     /** As above, of a plan that is not quite what the file says. */
-    Optional<ClusterSpec> read(PlanFiles.Read read, Workbench bench, Terminal terminal, Needs needs) throws ProblemException, InterruptedException {
+    Optional<ClusterSpec> read(PlanFiles.Read read, Workbench bench, Terminal terminal, Needs needs)
+            throws ProblemException, InterruptedException {
         Optional<ClusterSpec> sound = given(read, bench, terminal);
         if (sound.isEmpty()) {
             return sound;
@@ -72,11 +75,18 @@ final class PlanInput {
         PlatformSpec platform = sound.get().platform();
         if (platform != null && needs != Needs.NODES) {
             platform.recovery().open().ifPresent(terminal::problem);
-            asked.kit(platform.recovery(), needs == Needs.PLATFORM && !bench.kits().exists(Path.of(platform.recovery().file())));
+            asked.kit(
+                    platform.recovery(),
+                    needs == Needs.PLATFORM
+                            && !bench.kits().exists(Path.of(platform.recovery().file())));
         }
         if (platform != null && needs.repository()) {
             String name = sound.get().name();
-            asked.platform(platform, bench.clusters().list().stream().anyMatch(saved -> saved.name().equals(name) && saved.builtAt().isPresent()));
+            asked.platform(
+                    platform,
+                    bench.clusters().list().stream()
+                            .anyMatch(saved ->
+                                    saved.name().equals(name) && saved.builtAt().isPresent()));
         }
         return sound;
     }
@@ -86,7 +96,8 @@ final class PlanInput {
         return given(bench.planFiles().read(file()), bench, terminal);
     }
 
-    private Optional<ClusterSpec> given(PlanFiles.Read read, Workbench bench, Terminal terminal) throws ProblemException, InterruptedException {
+    private Optional<ClusterSpec> given(PlanFiles.Read read, Workbench bench, Terminal terminal)
+            throws ProblemException, InterruptedException {
         Optional<ClusterSpec> sound = sound(read, bench, terminal);
         if (sound.isPresent()) {
             if (secrets != null) {
@@ -102,6 +113,7 @@ final class PlanInput {
         read.problems().forEach(terminal::problem);
         Checked checked = bench.check(read.draft());
         checked.problems().forEach(terminal::problem);
-        return Optional.ofNullable(checked.spec()).filter(spec -> read.problems().stream().noneMatch(Problem::blocks));
+        return Optional.ofNullable(checked.spec())
+                .filter(spec -> read.problems().stream().noneMatch(Problem::blocks));
     }
 }

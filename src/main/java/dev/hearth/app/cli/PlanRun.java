@@ -42,6 +42,7 @@ final class PlanRun {
     private boolean diagnoses = true;
     /** Another Hearth is at work: no step of this run has changed anything. */
     private volatile boolean busy;
+
     private Optional<KeptPlan> plan = Optional.empty();
 
     /** What is run. */
@@ -101,12 +102,15 @@ final class PlanRun {
         AtomicReference<Optional<String>> certificate = new AtomicReference<>(Optional.empty());
         Event.Outcome outcome = run(Event.Mode.DRY_RUN, entry -> {
             changes.addAndGet(changes(entry.event()).size());
-            if (entry.event() instanceof Event.StepSatisfied right && right.step().value().equals(BudgetText.STEP)) {
+            if (entry.event() instanceof Event.StepSatisfied right
+                    && right.step().value().equals(BudgetText.STEP)) {
                 certificate.set(Optional.of(right.evidence()));
             }
         });
         if (!json && spec.platform() != null) {
-            terminal.say("cli.budget", Map.of("budget", BudgetText.of(spec.platform(), certificate.get(), terminal.texts())));
+            terminal.say(
+                    "cli.budget",
+                    Map.of("budget", BudgetText.of(spec.platform(), certificate.get(), terminal.texts())));
         }
         return outcome == Event.Outcome.READY && changes.get() > 0 ? whenChanges : code(outcome);
     }
@@ -125,7 +129,9 @@ final class PlanRun {
         return StatusReport.code(health.level(true));
     }
 
-    /** Says what works before it looks at every step, which takes longer; a node that is away is told, and no failure. */
+    /**
+     * Says what works before it looks at every step, which takes longer; a node that is away is told, and no failure.
+     */
     int status() throws ProblemException, InterruptedException {
         Health health = bench.operations().health(spec);
         if (!json) {
@@ -155,7 +161,9 @@ final class PlanRun {
         try {
             Artifacts artifacts = bench.artifacts(spec.name());
             Releases own = artifacts.releases(spec.sources());
-            SortedMap<String, String> newer = new Upgrade(own, artifacts.newest(spec.sources(), own), spec.platform() != null).from(bench.operations().running(spec));
+            SortedMap<String, String> newer = new Upgrade(
+                            own, artifacts.newest(spec.sources(), own), spec.platform() != null)
+                    .from(bench.operations().running(spec));
             if (!newer.isEmpty()) {
                 terminal.say("cli.newer", Map.of("versions", HealthText.versions(newer, terminal.texts())));
             }
@@ -169,7 +177,10 @@ final class PlanRun {
         bench.clusters().looked(spec.name(), LastLook.of(bench.clock().instant(), health, asPlanned));
     }
 
-    /** As {@link #look}, of a plan that builds nothing, and tells what is found as {@link #act(Consumer)} tells what happens. */
+    /**
+     * As {@link #look}, of a plan that builds nothing, and tells what is found as {@link #act(Consumer)} tells what
+     * happens.
+     */
     int rehearse(int whenChanges, Consumer<Event> heard) throws ProblemException, InterruptedException {
         AtomicInteger changes = new AtomicInteger();
         Event.Outcome outcome = run(Event.Mode.DRY_RUN, entry -> {
@@ -189,7 +200,10 @@ final class PlanRun {
         return code(run(Event.Mode.APPLY, entry -> heard.accept(entry.event())));
     }
 
-    /** Checks all nodes, then probes and acts. A cluster that was built here is looked at first: with nothing to change, no node needs a check. */
+    /**
+     * Checks all nodes, then probes and acts. A cluster that was built here is looked at first: with nothing to change,
+     * no node needs a check.
+     */
     int apply() throws ProblemException, InterruptedException {
         if (wasBuilt()) {
             connectAhead();
@@ -207,7 +221,8 @@ final class PlanRun {
                 bench.clusters().built(spec.name(), bench.clock().instant());
                 bench.settle(prepared);
                 if (!json) {
-                    terminal.say("cli.outcome.ready", Map.of("changes", "0", "seconds", RunPrinter.seconds(open.took())));
+                    terminal.say(
+                            "cli.outcome.ready", Map.of("changes", "0", "seconds", RunPrinter.seconds(open.took())));
                 }
                 return ExitCodes.OK;
             }
@@ -229,7 +244,9 @@ final class PlanRun {
     }
 
     private boolean wasBuilt() throws ProblemException {
-        return bench.clusters().list().stream().anyMatch(saved -> saved.name().equals(spec.name()) && saved.builtAt().isPresent());
+        return bench.clusters().list().stream()
+                .anyMatch(saved ->
+                        saved.name().equals(spec.name()) && saved.builtAt().isPresent());
     }
 
     /** Checks the newcomer, and asks the cluster whether it may join. */
@@ -264,10 +281,18 @@ final class PlanRun {
                 finding.accepts().forEach(id -> terminal.say("cli.accept", Map.of("id", id)));
             }
         }
-        terminal.offers(open.stream().flatMap(finding -> finding.offers().stream()).distinct().toList());
+        terminal.offers(open.stream()
+                .flatMap(finding -> finding.offers().stream())
+                .distinct()
+                .toList());
         if (!json || !open.isEmpty()) {
-            terminal.say(open.isEmpty() ? "cli.checks.ok" : "cli.checks.open",
-                    Map.of("count", String.valueOf(open.size()), "checks", String.valueOf(report.findings().size())));
+            terminal.say(
+                    open.isEmpty() ? "cli.checks.ok" : "cli.checks.open",
+                    Map.of(
+                            "count",
+                            String.valueOf(open.size()),
+                            "checks",
+                            String.valueOf(report.findings().size())));
         }
         return open.isEmpty();
     }
@@ -276,7 +301,8 @@ final class PlanRun {
         return run(making.prepared(), mode, counter, new RunPrinter(terminal));
     }
 
-    private Event.Outcome run(Workbench.Prepared prepared, Event.Mode mode, Consumer<Entry> counter, Consumer<Entry> people)
+    private Event.Outcome run(
+            Workbench.Prepared prepared, Event.Mode mode, Consumer<Entry> counter, Consumer<Entry> people)
             throws ProblemException, InterruptedException {
         EventJson lines = new EventJson();
         Consumer<Entry> printer = json ? entry -> terminal.line(lines.line(entry)) : people;
@@ -287,8 +313,14 @@ final class PlanRun {
             if (kept.isPresent()) {
                 kept.get().begin();
             }
-            running = bench.start(prepared, mode, counter.andThen(printer).andThen(causes).andThen(this::hear)
-                    .andThen(entry -> kept.ifPresent(some -> some.accept(entry))), line -> {});
+            running = bench.start(
+                    prepared,
+                    mode,
+                    counter.andThen(printer)
+                            .andThen(causes)
+                            .andThen(this::hear)
+                            .andThen(entry -> kept.ifPresent(some -> some.accept(entry))),
+                    line -> {});
         } catch (ProblemException e) {
             if (kept.isPresent()) {
                 kept.get().end(Event.Outcome.FAILED);
@@ -317,7 +349,8 @@ final class PlanRun {
     }
 
     private void hear(Entry entry) {
-        if (entry.event() instanceof Event.StepFailed failed && LOCKED.contains(failed.problem().code())) {
+        if (entry.event() instanceof Event.StepFailed failed
+                && LOCKED.contains(failed.problem().code())) {
             busy = true;
         }
     }

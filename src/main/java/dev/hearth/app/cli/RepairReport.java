@@ -17,15 +17,18 @@ import java.util.function.Consumer;
 final class RepairReport implements Consumer<Entry> {
     /** By step: why it acted. */
     private final Map<String, String> acted = new LinkedHashMap<>();
+
     private final Set<String> right = new HashSet<>();
     /** Files in Git that are their owner's, and not as new as planned. */
     private Optional<String> images = Optional.empty();
+
     private boolean refused;
 
     @Override
     public void accept(Entry entry) {
         switch (entry.event()) {
-            case Event.StepActing acting when !acting.changes().isEmpty() -> acted.putIfAbsent(acting.step().value(), acting.why());
+            case Event.StepActing acting
+            when !acting.changes().isEmpty() -> acted.putIfAbsent(acting.step().value(), acting.why());
             case Event.StepDone done -> {
                 right.add(done.step().value());
                 images = images.or(() -> GitRecord.otherImages(done.evidence()));
@@ -46,7 +49,8 @@ final class RepairReport implements Consumer<Entry> {
         if (acted.isEmpty() && well) {
             terminal.say("cli.repair.nothing", Map.of());
         }
-        acted.forEach((step, why) -> terminal.say(right.contains(step) ? "cli.repair.done" : "cli.repair.open",
+        acted.forEach((step, why) -> terminal.say(
+                right.contains(step) ? "cli.repair.done" : "cli.repair.open",
                 Map.of("step", step, "why", EvidenceText.of(why, terminal.texts()))));
         images.ifPresent(files -> terminal.say("git.other-images", Map.of("files", files)));
     }

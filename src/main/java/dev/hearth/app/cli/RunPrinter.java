@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 
 /** A run as lines for people: one for a change of state, and a wait every ten seconds. */
 final class RunPrinter implements Consumer<Entry> {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
     private static final long SECONDS_BETWEEN_WAITS = 10;
 
     private final Terminal terminal;
@@ -35,7 +36,8 @@ final class RunPrinter implements Consumer<Entry> {
     @Override
     public void accept(Entry entry) {
         switch (entry.event()) {
-            case Event.StepSatisfied satisfied -> step(entry, satisfied, texts.get("status.satisfied"), said(satisfied.evidence()));
+            case Event.StepSatisfied satisfied ->
+                step(entry, satisfied, texts.get("status.satisfied"), said(satisfied.evidence()));
             case Event.StepWouldAct would -> {
                 changes += would.changes().size();
                 step(entry, would, texts.get(would.drifted() ? "cli.drifted" : "status.needed"), said(would.why()));
@@ -51,16 +53,20 @@ final class RunPrinter implements Consumer<Entry> {
                 step(entry, acting, texts.get("status.acting"), said(acting.why()) + verbs(acting.changes()));
             }
             case Event.StepVerifying waiting -> waiting(entry, waiting);
-            case Event.StepDone done -> step(entry, done, texts.get("status.done"), said(done.evidence()) + "  " + seconds(done.took()));
+            case Event.StepDone done ->
+                step(entry, done, texts.get("status.done"), said(done.evidence()) + "  " + seconds(done.took()));
             case Event.StepFailed failed -> {
                 step(entry, failed, texts.get("status.failed"), "");
                 terminal.problem(failed.problem());
             }
-            case Event.StepSkipped skipped -> step(entry, skipped, texts.get("status.skipped"), skipped.by().value());
+            case Event.StepSkipped skipped ->
+                step(entry, skipped, texts.get("status.skipped"), skipped.by().value());
             case Event.StepCancelled cancelled -> step(entry, cancelled, texts.get("status.cancelled"), "");
             case Event.RunProblem trouble -> terminal.problem(trouble.problem());
-            case Event.RunEnded ended -> terminal.say("cli.outcome." + outcome(ended.outcome()),
-                    Map.of("changes", String.valueOf(changes), "seconds", seconds(ended.took())));
+            case Event.RunEnded ended ->
+                terminal.say(
+                        "cli.outcome." + outcome(ended.outcome()),
+                        Map.of("changes", String.valueOf(changes), "seconds", seconds(ended.took())));
             case Event.RunStarted started -> looks = started.mode() == Event.Mode.DRY_RUN;
             case Event.StepProbing ignored -> {}
             case Event.StepProgress ignored -> {}
@@ -77,13 +83,19 @@ final class RunPrinter implements Consumer<Entry> {
         long span = waiting.waited().toSeconds() / SECONDS_BETWEEN_WAITS;
         Long before = told.put(waiting.step().value(), span);
         if (span > 0 && (before == null || span > before)) {
-            step(entry, waiting, texts.get("status.verifying"), said(waiting.polled()) + ": " + said(waiting.answer()) + "  " + seconds(waiting.waited()));
+            step(
+                    entry,
+                    waiting,
+                    texts.get("status.verifying"),
+                    said(waiting.polled()) + ": " + said(waiting.answer()) + "  " + seconds(waiting.waited()));
         }
     }
 
     /** One line about a step. */
     void step(Entry entry, Event.OfStep event, String state, String detail) {
-        terminal.line("%s  %-26s %-17s %s".formatted(TIME.format(entry.at()), event.step().value(), state, detail).stripTrailing());
+        terminal.line("%s  %-26s %-17s %s"
+                .formatted(TIME.format(entry.at()), event.step().value(), state, detail)
+                .stripTrailing());
     }
 
     private void list(List<Change> all) {
@@ -95,7 +107,8 @@ final class RunPrinter implements Consumer<Entry> {
     }
 
     private String verb(Change change) {
-        return texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT)) + " " + said(change.subject()) + " (" + change.place() + ")";
+        return texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT)) + " " + said(change.subject()) + " ("
+                + change.place() + ")";
     }
 
     private String said(String evidence) {

@@ -30,7 +30,9 @@ final class SshOptions {
     /** Typed in a folder that no later command knows of; the home folder is every command's. */
     private static String absolute(String file) {
         try {
-            return file.isBlank() || file.startsWith("~") ? file : Path.of(file).toAbsolutePath().normalize().toString();
+            return file.isBlank() || file.startsWith("~")
+                    ? file
+                    : Path.of(file).toAbsolutePath().normalize().toString();
         } catch (InvalidPathException e) {
             return file;
         }

@@ -28,14 +28,18 @@ final class StatusReport implements Consumer<Entry> {
 
     StatusReport(Plan plan) {
         this.steps = plan.steps().stream().map(Step::info).toList();
-        this.preparations = plan.steps().stream().filter(Step::prepares).map(step -> step.info().id()).collect(Collectors.toSet());
+        this.preparations = plan.steps().stream()
+                .filter(Step::prepares)
+                .map(step -> step.info().id())
+                .collect(Collectors.toSet());
     }
 
     @Override
     public void accept(Entry entry) {
         switch (entry.event()) {
             case Event.StepSatisfied satisfied -> right.add(satisfied.step());
-            case Event.StepWouldAct needed when !needed.drifted() && preparations.contains(needed.step()) -> spared.add(needed.step());
+            case Event.StepWouldAct needed
+            when !needed.drifted() && preparations.contains(needed.step()) -> spared.add(needed.step());
             default -> {
                 // not as planned
             }
@@ -55,15 +59,27 @@ final class StatusReport implements Consumer<Entry> {
     }
 
     void print(Health health, Terminal terminal) {
-        Set<String> components = new LinkedHashSet<>(steps.stream().map(StepInfo::component).toList());
-        components.forEach(component -> terminal.line("%-16s %s".formatted(terminal.texts().get("component." + component), words(component, health, terminal.texts()))));
+        Set<String> components =
+                new LinkedHashSet<>(steps.stream().map(StepInfo::component).toList());
+        components.forEach(component -> terminal.line("%-16s %s"
+                .formatted(
+                        terminal.texts().get("component." + component), words(component, health, terminal.texts()))));
         terminal.line(HealthText.level(health, asPlanned(), terminal.texts()));
     }
 
     private String words(String component, Health health, Texts texts) {
-        List<StepInfo> own = steps.stream().filter(step -> step.component().equals(component)).toList();
-        String planned = texts.get("health.steps",
-                Map.of("right", String.valueOf(own.stream().filter(step -> right.contains(step.id())).count()), "all", String.valueOf(own.size())));
+        List<StepInfo> own = steps.stream()
+                .filter(step -> step.component().equals(component))
+                .toList();
+        String planned = texts.get(
+                "health.steps",
+                Map.of(
+                        "right",
+                        String.valueOf(own.stream()
+                                .filter(step -> right.contains(step.id()))
+                                .count()),
+                        "all",
+                        String.valueOf(own.size())));
         Health.Workloads found = health.workloads().get(component);
         return found == null ? planned : planned + ", " + HealthText.workloads(found, texts);
     }

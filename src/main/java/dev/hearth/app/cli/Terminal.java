@@ -40,8 +40,11 @@ public final class Terminal {
      * @param typed what follows the program's name
      */
     public static Terminal ofThisProcess(String... typed) {
-        return new Terminal(new PrintWriter(System.out, true, Charset.defaultCharset()), new PrintWriter(System.err, true, Charset.defaultCharset()),
-                Texts.in(Locale.getDefault()), List.of(typed).contains(JSON));
+        return new Terminal(
+                new PrintWriter(System.out, true, Charset.defaultCharset()),
+                new PrintWriter(System.err, true, Charset.defaultCharset()),
+                Texts.in(Locale.getDefault()),
+                List.of(typed).contains(JSON));
     }
 
     Texts texts() {
@@ -67,20 +70,26 @@ public final class Terminal {
     }
 
     /**
-     * All four sentences, so that nobody has to look anything up; with words of their own where the window has a button for it. A program
-     * finds it among the events.
+     * All four sentences, so that nobody has to look anything up; with words of their own where the window has a button
+     * for it. A program finds it among the events.
      */
     public void problem(Problem problem) {
         if (json) {
             line(new EventJson().line(Instant.now(), problem));
         }
-        ProblemText text = ProblemText.of(problem.args().containsKey("code") ? problem : problem.with("code", "command-line"), texts);
+        ProblemText text = ProblemText.of(
+                problem.args().containsKey("code") ? problem : problem.with("code", "command-line"), texts);
         String mark = switch (problem.severity()) {
             case BLOCKING -> "✗";
             case SHOULD_FIX -> "!";
             case INFO -> "i";
         };
-        print(err, mark + " " + text.title() + (problem.field() == null ? "" : "  [" + problem.field().path() + "]"));
+        print(
+                err,
+                mark + " " + text.title()
+                        + (problem.field() == null
+                                ? ""
+                                : "  [" + problem.field().path() + "]"));
         print(err, "    " + texts.get("cli.found") + " " + text.found());
         print(err, "    " + texts.get("cli.required") + " " + text.required());
         print(err, "    " + texts.get("cli.why") + " " + text.why());

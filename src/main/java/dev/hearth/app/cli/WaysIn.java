@@ -17,22 +17,35 @@ record WaysIn(PlanRun run, Terminal terminal) {
     int after(int code) throws ProblemException {
         if (code == ExitCodes.OK && !run.json()) {
             String name = run.spec().name();
-            terminal.say("cli.reach.kubeconfig", Map.of("file", run.bench().kubeconfig(name).toString()));
+            terminal.say(
+                    "cli.reach.kubeconfig",
+                    Map.of("file", run.bench().kubeconfig(name).toString()));
             @Nullable PlatformSpec platform = run.spec().platform();
             if (platform != null) {
                 terminal.say("cli.reach.argo-cd", Map.of("url", "https://" + platform.host(ArgoCd.HOST) + "/"));
-                PasswordFile password = PasswordFile.ofArgoCd(run.bench().clusters().folder(name));
+                PasswordFile password =
+                        PasswordFile.ofArgoCd(run.bench().clusters().folder(name));
                 if (password.read().isPresent()) {
-                    terminal.say("cli.reach.password", Map.of("file", password.path().toString()));
+                    terminal.say(
+                            "cli.reach.password", Map.of("file", password.path().toString()));
                 }
                 String address = run.spec().addresses().traefik().toString();
-                terminal.say("done.names", Map.of("wildcard", platform.wildcard(), "domain", platform.domain(), "address", address));
+                terminal.say(
+                        "done.names",
+                        Map.of("wildcard", platform.wildcard(), "domain", platform.domain(), "address", address));
                 terminal.line("    " + address + " " + String.join(" ", CertManager.pages(platform)));
                 if (platform.certificates() instanceof CertificateSource.PrivateCa) {
                     terminal.say("done.authority", Map.of());
-                    terminal.say("cli.reach.authority",
-                            Map.of("command", "kubectl --kubeconfig '%s' -n %s get secret %s -o jsonpath='{.data.tls\\.crt}' | base64 -d > %s-ca.crt"
-                            .formatted(run.bench().kubeconfig(name), PrivateAuthority.SECRET.namespace(), PrivateAuthority.SECRET.name(), name)));
+                    terminal.say(
+                            "cli.reach.authority",
+                            Map.of(
+                                    "command",
+                                    "kubectl --kubeconfig '%s' -n %s get secret %s -o jsonpath='{.data.tls\\.crt}' | base64 -d > %s-ca.crt"
+                                            .formatted(
+                                                    run.bench().kubeconfig(name),
+                                                    PrivateAuthority.SECRET.namespace(),
+                                                    PrivateAuthority.SECRET.name(),
+                                                    name)));
                 }
             }
         }

@@ -19,11 +19,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Puts the owners of a draft's addresses beside one another, and their conflicts at the fields where they were typed. */
+/**
+ * Puts the owners of a draft's addresses beside one another, and their conflicts at the fields where they were typed.
+ */
 final class AddressFindings {
     private final boolean traefikTyped;
-    /** Whether the API's address is an adopted server's own: then nobody announces it, and it is that server's alone. */
+    /**
+     * Whether the API's address is an adopted server's own: then nobody announces it, and it is that server's alone.
+     */
     private final boolean apiAtNode;
+
     private final NetworkReading network;
     private final List<NodeReading> nodes;
 
@@ -31,15 +36,30 @@ final class AddressFindings {
         this.traefikTyped = !draft.network().traefik().isBlank();
         this.network = network;
         this.nodes = nodes;
-        this.apiAtNode = network.vip().isPresent() && nodes.stream().anyMatch(node -> node.address().equals(network.vip())
-                && node.role().equals(Optional.of(Role.SERVER)) && new Findings().yes(node.addressField(), draft.nodes().get(node.index()).adopted()).orElse(false));
+        this.apiAtNode = network.vip().isPresent()
+                && nodes.stream()
+                        .anyMatch(node -> node.address().equals(network.vip())
+                                && node.role().equals(Optional.of(Role.SERVER))
+                                && new Findings()
+                                        .yes(
+                                                node.addressField(),
+                                                draft.nodes().get(node.index()).adopted())
+                                        .orElse(false));
     }
 
     Optional<Lan> lan() {
         SortedMap<String, Ipv4> addresses = new TreeMap<>();
-        nodes.forEach(node -> node.address().ifPresent(address -> addresses.put(node.owner().name(), address)));
-        return network.subnet().map(subnet -> new Lan(
-                subnet, network.gateway().orElse(null), network.dns(), network.dhcp().orElse(null), null, addresses, network.reserved().orElse(null)));
+        nodes.forEach(node ->
+                node.address().ifPresent(address -> addresses.put(node.owner().name(), address)));
+        return network.subnet()
+                .map(subnet -> new Lan(
+                        subnet,
+                        network.gateway().orElse(null),
+                        network.dns(),
+                        network.dhcp().orElse(null),
+                        null,
+                        addresses,
+                        network.reserved().orElse(null)));
     }
 
     Optional<Claims> claims() {
@@ -65,7 +85,9 @@ final class AddressFindings {
         }
     }
 
-    /** Nodes with one address are one node twice; and what Traefik's unwritten address collides with, the pool does too. */
+    /**
+     * Nodes with one address are one node twice; and what Traefik's unwritten address collides with, the pool does too.
+     */
     private boolean saidElsewhere(Conflict conflict) {
         return conflict.owners().stream().allMatch(owner -> owner.kind() == Kind.NODE)
                 || (!traefikTyped && conflict.owners().contains(Owner.TRAEFIK));
@@ -73,18 +95,28 @@ final class AddressFindings {
 
     private void report(Findings findings, Conflict conflict, Owner owner, Owner other) {
         Map<String, String> args = Map.of(
-                "code", conflict.code().id(),
-                "owner", "@owner." + owner,
-                "other", "@owner." + other,
-                "addresses", conflict.addresses().toString());
-        findings.add(field(owner), conflict.code() == ConflictCode.POOL_TOO_SMALL
-                ? Problem.warning(ProblemCode.ADDRESS_CONFLICT, args)
-                : Problem.blocking(ProblemCode.ADDRESS_CONFLICT, args));
+                "code",
+                conflict.code().id(),
+                "owner",
+                "@owner." + owner,
+                "other",
+                "@owner." + other,
+                "addresses",
+                conflict.addresses().toString());
+        findings.add(
+                field(owner),
+                conflict.code() == ConflictCode.POOL_TOO_SMALL
+                        ? Problem.warning(ProblemCode.ADDRESS_CONFLICT, args)
+                        : Problem.blocking(ProblemCode.ADDRESS_CONFLICT, args));
     }
 
     private Field field(Owner owner) {
         return owner.kind() == Kind.NODE
-                ? nodes.stream().filter(node -> node.owner().equals(owner)).findFirst().orElseThrow().addressField()
+                ? nodes.stream()
+                        .filter(node -> node.owner().equals(owner))
+                        .findFirst()
+                        .orElseThrow()
+                        .addressField()
                 : Field.of("network." + owner.kind().id());
     }
 }

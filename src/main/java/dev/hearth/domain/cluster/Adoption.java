@@ -7,7 +7,8 @@ import java.util.List;
 /**
  * What a cluster that other hands made looks like as a plan.
  *
- * @param draft with all its nodes marked as adopted, unless Hearth built the cluster; a text is empty where nothing was found
+ * @param draft with all its nodes marked as adopted, unless Hearth built the cluster; a text is empty where nothing was
+ *     found
  * @param stays what was found beside it and is nobody's but its owner's, as facts
  * @param open what the plan lacks, and what cannot be done with this cluster
  */

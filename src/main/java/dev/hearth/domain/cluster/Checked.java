@@ -15,7 +15,8 @@ public record Checked(@Nullable ClusterSpec spec, List<Problem> problems) {
     public Checked {
         problems = List.copyOf(problems);
         if ((spec == null) != problems.stream().anyMatch(Problem::blocks)) {
-            throw new IllegalArgumentException("a specification or a problem that blocks, not " + (spec == null ? "neither" : "both"));
+            throw new IllegalArgumentException(
+                    "a specification or a problem that blocks, not " + (spec == null ? "neither" : "both"));
         }
     }
 }

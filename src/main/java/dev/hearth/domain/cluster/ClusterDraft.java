@@ -14,14 +14,21 @@ import java.util.TreeMap;
  * @param decisions about findings of the preflight
  */
 public record ClusterDraft(
-        String name, Network network, Ssh ssh, List<Node> nodes, Platform platform, Advanced advanced, Decisions decisions) {
+        String name,
+        Network network,
+        Ssh ssh,
+        List<Node> nodes,
+        Platform platform,
+        Advanced advanced,
+        Decisions decisions) {
 
     public ClusterDraft {
         nodes = List.copyOf(nodes);
     }
 
     public static ClusterDraft empty() {
-        return new ClusterDraft("", Network.empty(), Ssh.empty(), List.of(), Platform.empty(), Advanced.empty(), Decisions.NONE);
+        return new ClusterDraft(
+                "", Network.empty(), Ssh.empty(), List.of(), Platform.empty(), Advanced.empty(), Decisions.NONE);
     }
 
     public ClusterDraft withName(String text) {
@@ -50,7 +57,10 @@ public record ClusterDraft(
 
     /** Without a node, and without what was decided about it. */
     public ClusterDraft without(String node) {
-        return withNodes(nodes.stream().filter(each -> !each.name().strip().equals(node)).toList()).withDecisions(decisions.without(node));
+        return withNodes(nodes.stream()
+                        .filter(each -> !each.name().strip().equals(node))
+                        .toList())
+                .withDecisions(decisions.without(node));
     }
 
     public ClusterDraft withDecisions(Decisions changed) {
@@ -74,9 +84,25 @@ public record ClusterDraft(
      * @param reserved a range that is kept for other machines
      */
     public record Network(
-            String subnet, String gateway, String dns, String dhcp, String vip, String pool, String traefik, String apiName, String reserved) {
+            String subnet,
+            String gateway,
+            String dns,
+            String dhcp,
+            String vip,
+            String pool,
+            String traefik,
+            String apiName,
+            String reserved) {
         /** One in which nothing is reserved. */
-        public Network(String subnet, String gateway, String dns, String dhcp, String vip, String pool, String traefik, String apiName) {
+        public Network(
+                String subnet,
+                String gateway,
+                String dns,
+                String dhcp,
+                String vip,
+                String pool,
+                String traefik,
+                String apiName) {
             this(subnet, gateway, dns, dhcp, vip, pool, traefik, apiName, "");
         }
 
@@ -107,9 +133,11 @@ public record ClusterDraft(
      * @param role {@code server} or {@code agent}; empty means server
      * @param networkInterface empty: find it on the node
      * @param ssh what differs from the shared settings; empty texts do not
-     * @param adopted {@code yes} or {@code no}: its k3s was set up by other hands, which Hearth looks at and never changes; empty means no
+     * @param adopted {@code yes} or {@code no}: its k3s was set up by other hands, which Hearth looks at and never
+     *     changes; empty means no
      */
-    public record Node(String name, String host, String address, String role, String networkInterface, Ssh ssh, String adopted) {
+    public record Node(
+            String name, String host, String address, String role, String networkInterface, Ssh ssh, String adopted) {
         /** One that Hearth sets up. */
         public Node(String name, String host, String address, String role, String networkInterface, Ssh ssh) {
             this(name, host, address, role, networkInterface, ssh, "");
@@ -127,7 +155,12 @@ public record ClusterDraft(
      * @param highAvailability {@code yes} or {@code no}: Argo CD's HA manifests; empty means no
      */
     public record Platform(
-            String scope, Certificates certificates, Git git, Recovery recovery, List<Service> services, String highAvailability) {
+            String scope,
+            Certificates certificates,
+            Git git,
+            Recovery recovery,
+            List<Service> services,
+            String highAvailability) {
         public Platform {
             services = List.copyOf(services);
         }
@@ -170,7 +203,8 @@ public record ClusterDraft(
      * Names and certificates.
      *
      * @param domain empty with a private CA: home.arpa (RFC 8375)
-     * @param provider {@code private-ca}, {@code route53}, {@code cloudflare}, {@code digitalocean} or {@code rfc2136}; empty: private-ca
+     * @param provider {@code private-ca}, {@code route53}, {@code cloudflare}, {@code digitalocean} or {@code rfc2136};
+     *     empty: private-ca
      */
     public record Certificates(String domain, String email, String provider, Route53 route53, Rfc2136 rfc2136) {
         public static Certificates empty() {
@@ -198,12 +232,14 @@ public record ClusterDraft(
     /**
      * The repository.
      *
-     * @param kind {@code none}, {@code folder}, {@code ssh} or {@code https}; empty: what the place looks like, none without one
+     * @param kind {@code none}, {@code folder}, {@code ssh} or {@code https}; empty: what the place looks like, none
+     *     without one
      * @param place a URL, or a folder of the desktop
      * @param branch empty means main
      * @param key path of the private key, with ssh; empty: Hearth makes a deploy key
      * @param user with https; empty means git
-     * @param ca with https: certificates in PEM that Argo CD trusts when it speaks to the host; empty means the usual ones
+     * @param ca with https: certificates in PEM that Argo CD trusts when it speaks to the host; empty means the usual
+     *     ones
      */
     public record Git(String kind, String place, String branch, String key, String user, String ca) {
         /** A host with a certificate that everybody trusts, or none. */
@@ -216,8 +252,8 @@ public record ClusterDraft(
         }
 
         /**
-         * Without user and token in an address of HTTPS, also while it is being typed: what follows {@code ://name:} is a password unless it is a
-         * port.
+         * Without user and token in an address of HTTPS, also while it is being typed: what follows {@code ://name:} is
+         * a password unless it is a port.
          */
         public Git withoutLogin() {
             String open = place.replaceFirst("(?i)^(\\s*https?://)(?:[^/]*@|[^/:@\\[]+:(?!\\d{0,5}(?:/|$)).*@)", "$1")
@@ -267,7 +303,8 @@ public record ClusterDraft(
      * @param order {@code keep} or {@code overlap}; empty means keep
      * @param registries image registry to its endpoints
      */
-    public record Advanced(String mirror, String releases, String order, SortedMap<String, List<String>> registries, Acme acme) {
+    public record Advanced(
+            String mirror, String releases, String order, SortedMap<String, List<String>> registries, Acme acme) {
         public Advanced {
             registries = Collections.unmodifiableSortedMap(new TreeMap<>(registries));
         }

@@ -38,9 +38,13 @@ public record ClusterSpec(
         return new ClusterSpec(name, addresses, apiName, nodes, platform, sources, order, changed);
     }
 
-    /** What Hearth is to put right on a node before it does anything else there; never on one that other hands set up. */
+    /**
+     * What Hearth is to put right on a node before it does anything else there; never on one that other hands set up.
+     */
     public List<Mend> mends(NodeSpec node) {
-        return Arrays.stream(Mend.values()).filter(mend -> !node.adopted() && decisions.mended().contains(mend.id(node.name()))).toList();
+        return Arrays.stream(Mend.values())
+                .filter(mend -> !node.adopted() && decisions.mended().contains(mend.id(node.name())))
+                .toList();
     }
 
     /** Whether Hearth is to put that right on any node. */
@@ -50,7 +54,8 @@ public record ClusterSpec(
 
     /** The same cluster when a node has left it; the other nodes must have a server among them. */
     public ClusterSpec without(NodeSpec leaving) {
-        List<NodeSpec> staying = nodes.stream().filter(node -> !node.equals(leaving)).toList();
+        List<NodeSpec> staying =
+                nodes.stream().filter(node -> !node.equals(leaving)).toList();
         return new ClusterSpec(name, addresses, apiName, staying, platform, sources, order, decisions);
     }
 
@@ -68,11 +73,13 @@ public record ClusterSpec(
     }
 
     /**
-     * The server whose own address is the API's, in a cluster that was adopted without a shared one: while it is off, nobody reaches the API. Empty
-     * where the address is shared.
+     * The server whose own address is the API's, in a cluster that was adopted without a shared one: while it is off,
+     * nobody reaches the API. Empty where the address is shared.
      */
     public Optional<NodeSpec> apiNode() {
-        return servers().stream().filter(server -> server.adopted() && server.address().equals(addresses.vip())).findFirst();
+        return servers().stream()
+                .filter(server -> server.adopted() && server.address().equals(addresses.vip()))
+                .findFirst();
     }
 
     public NodeSpec firstServer() {

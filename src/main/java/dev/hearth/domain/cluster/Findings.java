@@ -24,12 +24,19 @@ final class Findings {
     }
 
     void empty(Field field) {
-        add(field, Problem.blocking(ProblemCode.FIELD_EMPTY, Map.of("field", "@field." + field.path().replaceAll("\\[[0-9]+]", ""))));
+        add(
+                field,
+                Problem.blocking(
+                        ProblemCode.FIELD_EMPTY,
+                        Map.of("field", "@field." + field.path().replaceAll("\\[[0-9]+]", ""))));
     }
 
     /** @param shape key of the text that says what is required, without {@code shape.} */
     void invalid(Field field, String found, String shape) {
-        add(field, Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", shown(found), "required", "@shape." + shape)));
+        add(
+                field,
+                Problem.blocking(
+                        ProblemCode.FIELD_INVALID, Map.of("found", shown(found), "required", "@shape." + shape)));
     }
 
     /** Reads a text that may be left empty. */
@@ -56,7 +63,8 @@ final class Findings {
     Optional<Boolean> yes(Field field, String text) {
         return text.isBlank()
                 ? Optional.of(false)
-                : optional(field, text, "yes-or-no", word -> SshReading.oneOf(word, "yes", "no", "true", "false")).map(word -> word.equals("yes") || word.equals("true"));
+                : optional(field, text, "yes-or-no", word -> SshReading.oneOf(word, "yes", "no", "true", "false"))
+                        .map(word -> word.equals("yes") || word.equals("true"));
     }
 
     List<Problem> all() {

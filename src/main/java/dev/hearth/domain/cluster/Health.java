@@ -16,7 +16,13 @@ import java.util.Set;
  * @param workloads of a component
  * @param ending when certificates end that should have been renewed by now; empty while that goes well
  */
-public record Health(boolean answers, Quorum servers, int voting, Set<String> away, boolean served, Map<String, Workloads> workloads,
+public record Health(
+        boolean answers,
+        Quorum servers,
+        int voting,
+        Set<String> away,
+        boolean served,
+        Map<String, Workloads> workloads,
         Map<Certificate, LocalDate> ending) {
     public Health {
         away = Set.copyOf(away);
@@ -25,7 +31,13 @@ public record Health(boolean answers, Quorum servers, int voting, Set<String> aw
     }
 
     /** With certificates that are renewed in time, or none. */
-    public Health(boolean answers, Quorum servers, int voting, Set<String> away, boolean served, Map<String, Workloads> workloads) {
+    public Health(
+            boolean answers,
+            Quorum servers,
+            int voting,
+            Set<String> away,
+            boolean served,
+            Map<String, Workloads> workloads) {
         this(answers, servers, voting, away, served, workloads, Map.of());
     }
 
@@ -58,7 +70,10 @@ public record Health(boolean answers, Quorum servers, int voting, Set<String> aw
         if (!answers || !served) {
             return Level.BROKEN;
         }
-        boolean whole = ending.isEmpty() && away.isEmpty() && voting == servers.servers() && workloads.values().stream().allMatch(found -> found.ready() == found.all());
+        boolean whole = ending.isEmpty()
+                && away.isEmpty()
+                && voting == servers.servers()
+                && workloads.values().stream().allMatch(found -> found.ready() == found.all());
         return asPlanned && whole ? Level.HEALTHY : Level.DEGRADED;
     }
 

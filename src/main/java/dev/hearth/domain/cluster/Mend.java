@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
-/** What Hearth can put right on a machine by itself, when it is asked to; each by the check of the preflight that finds it. */
+/**
+ * What Hearth can put right on a machine by itself, when it is asked to; each by the check of the preflight that finds
+ * it.
+ */
 public enum Mend {
     /** The planned shared address, left on an interface by a kube-vip that no longer runs. */
     OLD_VIP("old.vip"),

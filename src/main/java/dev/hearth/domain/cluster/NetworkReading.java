@@ -31,9 +31,12 @@ record NetworkReading(
         Optional<AddressRange> reserved) {
 
     /** Of RFC 1918, and of RFC 6598, which is not reached from outside either. */
-    private static final List<Cidr> HOME = Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10").map(Cidr::of).toList();
+    private static final List<Cidr> HOME = Stream.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
+            .map(Cidr::of)
+            .toList();
     /** This network, loopback, multicast and reserved (RFC 6890): no host has such an address. */
-    private static final List<Cidr> HOSTLESS = Stream.of("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3").map(Cidr::of).toList();
+    private static final List<Cidr> HOSTLESS =
+            Stream.of("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3").map(Cidr::of).toList();
 
     static NetworkReading of(ClusterDraft.Network typed, Findings findings) {
         Optional<Cidr> subnet = subnet(typed.subnet(), findings);
@@ -46,7 +49,8 @@ record NetworkReading(
                 ? pool.map(AddressRange::first)
                 : findings.optional(at("traefik"), typed.traefik(), "ipv4", Ipv4::parse);
         Optional<String> apiName = findings.optional(at("api-name"), typed.apiName(), "host-name", Shapes::hostName);
-        Optional<AddressRange> reserved = findings.optional(at("reserved"), typed.reserved(), "range", AddressRange::parse);
+        Optional<AddressRange> reserved =
+                findings.optional(at("reserved"), typed.reserved(), "range", AddressRange::parse);
         return new NetworkReading(subnet, gateway, dns, dhcp, vip, pool, traefik, apiName, reserved);
     }
 
@@ -56,11 +60,18 @@ record NetworkReading(
 
     private static Optional<Cidr> subnet(String typed, Findings findings) {
         Field field = at("subnet");
-        Optional<Cidr> subnet = findings.required(field, typed, "subnet",
+        Optional<Cidr> subnet = findings.required(
+                field,
+                typed,
+                "subnet",
                 text -> Cidr.suggest(text).filter(cidr -> HOSTLESS.stream().noneMatch(cidr::overlaps)));
         subnet.ifPresent(cidr -> {
             if (Cidr.parse(typed).isEmpty()) {
-                findings.add(field, Problem.blocking(ProblemCode.SUBNET_HOST_BITS, Map.of("found", typed.strip(), "suggestion", cidr.toString())));
+                findings.add(
+                        field,
+                        Problem.blocking(
+                                ProblemCode.SUBNET_HOST_BITS,
+                                Map.of("found", typed.strip(), "suggestion", cidr.toString())));
             }
             if (cidr.prefix() < 16 || cidr.prefix() > 30) {
                 findings.add(field, Problem.blocking(ProblemCode.SUBNET_SIZE, Map.of("found", cidr.toString())));

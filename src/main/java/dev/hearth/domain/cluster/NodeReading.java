@@ -17,7 +17,13 @@ import java.util.Set;
  * @param spec empty when something cannot be used
  */
 record NodeReading(
-        int index, Owner owner, Field addressField, Optional<Ipv4> address, Optional<Role> role, Optional<SshAccess> access, Optional<NodeSpec> spec) {
+        int index,
+        Owner owner,
+        Field addressField,
+        Optional<Ipv4> address,
+        Optional<Role> role,
+        Optional<SshAccess> access,
+        Optional<NodeSpec> spec) {
 
     static java.util.List<NodeReading> all(ClusterDraft draft, Findings findings) {
         Set<String> labels = new HashSet<>();
@@ -28,7 +34,8 @@ record NodeReading(
         return nodes;
     }
 
-    private static NodeReading of(int index, ClusterDraft.Node typed, ClusterDraft.Ssh shared, Set<String> labels, Findings findings) {
+    private static NodeReading of(
+            int index, ClusterDraft.Node typed, ClusterDraft.Ssh shared, Set<String> labels, Findings findings) {
         Optional<Boolean> adopted = findings.yes(Field.node(index, "adopted"), typed.adopted());
         Field nameField = Field.node(index, "name");
         Optional<String> name = adopted.orElse(false)
@@ -40,20 +47,24 @@ record NodeReading(
         Optional<Role> role = typed.role().isBlank()
                 ? Optional.of(Role.SERVER)
                 : findings.optional(Field.node(index, "role"), typed.role(), "role", NodeReading::role);
-        Optional<String> device = findings.optional(Field.node(index, "interface"), typed.networkInterface(), "interface", Shapes::interfaceName);
+        Optional<String> device = findings.optional(
+                Field.node(index, "interface"), typed.networkInterface(), "interface", Shapes::interfaceName);
         SshReading.check("nodes[" + index + "].ssh.", typed.ssh(), findings);
         ClusterDraft.Ssh merged = SshReading.merge(shared, typed.ssh());
         if (merged.user().isEmpty()) {
             findings.empty(Field.of("ssh.user"));
         }
-        Optional<SshAccess> access = name.flatMap(node -> host.flatMap(target -> SshReading.access(node, target, merged)));
-        Optional<NodeSpec> spec = access.flatMap(way -> address.flatMap(
-                ip -> role.flatMap(part -> adopted.map(others -> new NodeSpec(name.orElseThrow(), part, way, ip, device.orElse(null), others)))));
-        return new NodeReading(index, Owner.node(label(index, typed, labels)), addressField, address, role, access, spec);
+        Optional<SshAccess> access =
+                name.flatMap(node -> host.flatMap(target -> SshReading.access(node, target, merged)));
+        Optional<NodeSpec> spec = access.flatMap(way -> address.flatMap(ip -> role.flatMap(part ->
+                adopted.map(others -> new NodeSpec(name.orElseThrow(), part, way, ip, device.orElse(null), others)))));
+        return new NodeReading(
+                index, Owner.node(label(index, typed, labels)), addressField, address, role, access, spec);
     }
 
     /** The host itself when that is an address; a name alone does not tell where the node is on the LAN. */
-    private static Optional<Ipv4> address(int index, ClusterDraft.Node typed, Optional<String> host, Findings findings) {
+    private static Optional<Ipv4> address(
+            int index, ClusterDraft.Node typed, Optional<String> host, Findings findings) {
         Optional<Ipv4> given = findings.optional(Field.node(index, "address"), typed.address(), "ipv4", Ipv4::parse);
         if (!typed.address().isBlank()) {
             return given;
@@ -71,7 +82,9 @@ record NodeReading(
 
     private static String label(int index, ClusterDraft.Node typed, Set<String> labels) {
         String position = "#" + (index + 1);
-        String label = !typed.name().isBlank() ? typed.name().strip() : !typed.host().isBlank() ? typed.host().strip() : position;
+        String label = !typed.name().isBlank()
+                ? typed.name().strip()
+                : !typed.host().isBlank() ? typed.host().strip() : position;
         label = Findings.shown(label);
         while (!labels.add(label)) {
             label += " " + position;

@@ -17,19 +17,24 @@ import java.util.TreeSet;
 public final class Passwords {
     /** Beside the secrets, and none: who they were given for. A plan of the same name may speak of others by now. */
     private static final SecretRef RECIPIENTS = new SecretRef("recipients");
+
     private static final List<String> OF_NODES = List.of("ssh-password", "sudo-password", "key-passphrase");
 
     private Passwords() {}
 
     /** What is the same on every node is kept once, for all: so a node that is added later has it too. */
     public static Map<SecretRef, Secret> toKeep(Map<SecretRef, Secret> given, ClusterDraft plan) {
-        List<String> nodes = ClusterDrafts.nodes(plan).stream().map(NodeSpec::name).toList();
+        List<String> nodes =
+                ClusterDrafts.nodes(plan).stream().map(NodeSpec::name).toList();
         Map<SecretRef, Secret> kept = new HashMap<>(given);
         // Needed once: for a new cluster, and for the kit that was checked.
         kept.remove(SecretRef.restorePassphrase());
         kept.remove(SecretRef.checkPassphrase());
         for (String kind : OF_NODES) {
-            List<Secret> own = nodes.stream().map(node -> given.get(new SecretRef(node + "/" + kind))).filter(Objects::nonNull).toList();
+            List<Secret> own = nodes.stream()
+                    .map(node -> given.get(new SecretRef(node + "/" + kind)))
+                    .filter(Objects::nonNull)
+                    .toList();
             if (!own.isEmpty() && own.size() == nodes.size() && own.stream().allMatch(own.getFirst()::equals)) {
                 nodes.forEach(node -> kept.remove(new SecretRef(node + "/" + kind)));
                 kept.put(new SecretRef(kind), own.getFirst());
@@ -41,7 +46,10 @@ public final class Passwords {
         return kept;
     }
 
-    /** Of what was kept, all that the plan sends to nobody else than before. What opens files of this computer goes nowhere. */
+    /**
+     * Of what was kept, all that the plan sends to nobody else than before. What opens files of this computer goes
+     * nowhere.
+     */
     public static Map<SecretRef, Secret> recalled(Map<SecretRef, Secret> kept, ClusterDraft plan) {
         Map<SecretRef, Secret> recalled = new HashMap<>(kept);
         Secret before = recalled.remove(RECIPIENTS);

@@ -23,7 +23,9 @@ public record Quorum(int servers) {
         return servers == 0 ? 0 : (servers - 1) / 2;
     }
 
-    /** How many of those that are up may fail before the API takes no more writes; negative when it takes none already. */
+    /**
+     * How many of those that are up may fail before the API takes no more writes; negative when it takes none already.
+     */
     public int spare(int up) {
         return up - majority();
     }

@@ -19,10 +19,17 @@ final class ServerFindings {
 
     static void report(ClusterDraft draft, List<NodeReading> nodes, Findings findings) {
         twice(draft, nodes, findings);
-        Quorum quorum = new Quorum((int) nodes.stream().filter(node -> node.role().filter(Role.SERVER::equals).isPresent()).count());
+        Quorum quorum = new Quorum((int) nodes.stream()
+                .filter(node -> node.role().filter(Role.SERVER::equals).isPresent())
+                .count());
         Field field = Field.of("nodes");
         Map<String, String> args = Map.of(
-                "servers", "" + quorum.servers(), "tolerated", "" + quorum.tolerated(), "majority", "" + quorum.majority());
+                "servers",
+                "" + quorum.servers(),
+                "tolerated",
+                "" + quorum.tolerated(),
+                "majority",
+                "" + quorum.majority());
         if (quorum.servers() == 0) {
             if (nodes.stream().allMatch(node -> node.role().isPresent())) {
                 findings.add(field, Problem.blocking(ProblemCode.NO_SERVER, args));
@@ -42,24 +49,35 @@ final class ServerFindings {
         Map<Ipv4, NodeReading> addresses = new HashMap<>();
         for (NodeReading node : nodes) {
             String name = draft.nodes().get(node.index()).name().strip();
-            Integer earlier = name.isEmpty() ? null : names.putIfAbsent(name.toLowerCase(Locale.ROOT), node.index() + 1);
+            Integer earlier =
+                    name.isEmpty() ? null : names.putIfAbsent(name.toLowerCase(Locale.ROOT), node.index() + 1);
             if (earlier != null) {
-                findings.add(Field.node(node.index(), "name"),
-                        Problem.blocking(ProblemCode.NODE_NAME_TWICE, Map.of("found", Findings.shown(name), "other", "" + earlier)));
+                findings.add(
+                        Field.node(node.index(), "name"),
+                        Problem.blocking(
+                                ProblemCode.NODE_NAME_TWICE,
+                                Map.of("found", Findings.shown(name), "other", "" + earlier)));
             }
-            NodeReading sameWay = node.access().map(access -> ways.putIfAbsent(way(access), node)).orElse(null);
-            NodeReading sameAddress = node.address().map(address -> addresses.putIfAbsent(address, node)).orElse(null);
+            NodeReading sameWay = node.access()
+                    .map(access -> ways.putIfAbsent(way(access), node))
+                    .orElse(null);
+            NodeReading sameAddress = node.address()
+                    .map(address -> addresses.putIfAbsent(address, node))
+                    .orElse(null);
             if (sameWay != null) {
                 String host = draft.nodes().get(node.index()).host().strip();
                 findings.add(Field.node(node.index(), "host"), twice(host, sameWay));
             } else if (sameAddress != null) {
-                findings.add(node.addressField(), twice(node.address().orElseThrow().toString(), sameAddress));
+                findings.add(
+                        node.addressField(), twice(node.address().orElseThrow().toString(), sameAddress));
             }
         }
     }
 
     private static Problem twice(String found, NodeReading other) {
-        return Problem.blocking(ProblemCode.NODE_HOST_TWICE, Map.of("found", found, "other", other.owner().name()));
+        return Problem.blocking(
+                ProblemCode.NODE_HOST_TWICE,
+                Map.of("found", found, "other", other.owner().name()));
     }
 
     /** One host on two ports may be two machines behind a router; so may one name behind two jump hosts. */

@@ -30,21 +30,30 @@ record ServiceReading(NetworkReading network, Findings findings) {
     private Optional<OutsideService> one(String prefix, ClusterDraft.Service typed, Set<String> names) {
         Optional<String> name = findings.required(Field.of(prefix + "name"), typed.name(), "label", Shapes::label);
         if (name.isPresent() && !names.add(name.get())) {
-            findings.add(Field.of(prefix + "name"), Problem.blocking(ProblemCode.SERVICE_NAME_TAKEN, Map.of("found", name.get())));
+            findings.add(
+                    Field.of(prefix + "name"),
+                    Problem.blocking(ProblemCode.SERVICE_NAME_TAKEN, Map.of("found", name.get())));
         }
         Optional<Ipv4> address = findings.required(Field.of(prefix + "address"), typed.address(), "ipv4", Ipv4::parse);
-        address.filter(this::ours).ifPresent(found ->
-                findings.add(Field.of(prefix + "address"), Problem.blocking(ProblemCode.SERVICE_ADDRESS_OURS, Map.of("found", found.toString()))));
+        address.filter(this::ours)
+                .ifPresent(found -> findings.add(
+                        Field.of(prefix + "address"),
+                        Problem.blocking(ProblemCode.SERVICE_ADDRESS_OURS, Map.of("found", found.toString()))));
         Optional<Integer> port = findings.required(Field.of(prefix + "port"), typed.port(), "port", Shapes::port);
         Optional<String> scheme = typed.scheme().isBlank()
                 ? Optional.of("http")
-                : findings.optional(Field.of(prefix + "scheme"), typed.scheme(), "scheme", text -> SshReading.oneOf(text, "http", "https"));
-        return name.flatMap(label -> address.flatMap(ip -> port.flatMap(number ->
-                scheme.map(word -> new OutsideService(label, ip, number, word.equals("https"))))));
+                : findings.optional(
+                        Field.of(prefix + "scheme"),
+                        typed.scheme(),
+                        "scheme",
+                        text -> SshReading.oneOf(text, "http", "https"));
+        return name.flatMap(label -> address.flatMap(ip -> port.flatMap(
+                number -> scheme.map(word -> new OutsideService(label, ip, number, word.equals("https"))))));
     }
 
     /** Of the pool or the VIP: Traefik would ask itself. */
     private boolean ours(Ipv4 address) {
-        return network.pool().filter(pool -> pool.contains(address)).isPresent() || network.vip().filter(address::equals).isPresent();
+        return network.pool().filter(pool -> pool.contains(address)).isPresent()
+                || network.vip().filter(address::equals).isPresent();
     }
 }

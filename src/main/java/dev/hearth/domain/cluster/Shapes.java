@@ -13,17 +13,29 @@ final class Shapes {
     private static final String NAME = "(" + LABEL + "\\.)*" + LABEL;
     private static final String PATH = "(/[A-Za-z0-9._~%:@!$&'()*+,;=/-]*)?";
     private static final Predicate<String> IS_LABEL = Pattern.compile(LABEL).asMatchPredicate();
-    private static final Predicate<String> IS_SUBDOMAIN = Pattern.compile("[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*").asMatchPredicate();
+    private static final Predicate<String> IS_SUBDOMAIN = Pattern.compile(
+                    "[a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*")
+            .asMatchPredicate();
     private static final Predicate<String> IS_NAME = Pattern.compile(NAME).asMatchPredicate();
-    private static final Predicate<String> ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?[0-9]+").asMatchPredicate();
-    private static final Predicate<String> IS_USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@\\\\-]{0,63}\\$?").asMatchPredicate();
-    private static final Predicate<String> IS_INTERFACE = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}").asMatchPredicate();
-    private static final Predicate<String> IS_NUMBER = Pattern.compile("[1-9][0-9]{0,4}").asMatchPredicate();
-    private static final Predicate<String> IS_EMAIL = Pattern.compile("[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]+").asMatchPredicate();
-    private static final Predicate<String> IS_ACCESS_KEY_ID = Pattern.compile("[A-Z0-9]{16,128}").asMatchPredicate();
-    private static final Predicate<String> IS_ZONE_ID = Pattern.compile("Z[A-Z0-9]{1,31}").asMatchPredicate();
-    private static final Predicate<String> IS_TSIG_NAME = Pattern.compile("[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9_])?").asMatchPredicate();
-    private static final Predicate<String> HAS_CONTROL = Pattern.compile("\\p{Cntrl}").asPredicate();
+    private static final Predicate<String> ENDS_IN_NUMBER =
+            Pattern.compile("(.*\\.)?[0-9]+").asMatchPredicate();
+    private static final Predicate<String> IS_USER =
+            Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.@\\\\-]{0,63}\\$?").asMatchPredicate();
+    private static final Predicate<String> IS_INTERFACE =
+            Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}").asMatchPredicate();
+    private static final Predicate<String> IS_NUMBER =
+            Pattern.compile("[1-9][0-9]{0,4}").asMatchPredicate();
+    private static final Predicate<String> IS_EMAIL = Pattern.compile(
+                    "[A-Za-z0-9.!#$%&'*+/=?^_`{|}~-]{1,64}@[A-Za-z0-9.-]+")
+            .asMatchPredicate();
+    private static final Predicate<String> IS_ACCESS_KEY_ID =
+            Pattern.compile("[A-Z0-9]{16,128}").asMatchPredicate();
+    private static final Predicate<String> IS_ZONE_ID =
+            Pattern.compile("Z[A-Z0-9]{1,31}").asMatchPredicate();
+    private static final Predicate<String> IS_TSIG_NAME =
+            Pattern.compile("[a-z0-9_]([a-z0-9_.-]{0,251}[a-z0-9_])?").asMatchPredicate();
+    private static final Predicate<String> HAS_CONTROL =
+            Pattern.compile("\\p{Cntrl}").asPredicate();
     private static final Pattern HTTP = Pattern.compile("https?://([^/:@]+)(:([0-9]+))?" + PATH);
 
     private Shapes() {}
@@ -33,14 +45,22 @@ final class Shapes {
         return Optional.of(text).filter(IS_LABEL);
     }
 
-    /** An RFC 1123 subdomain, Kubernetes' own rule for the names of Nodes: where nobody names them, they have their machines' whole names. */
+    /**
+     * An RFC 1123 subdomain, Kubernetes' own rule for the names of Nodes: where nobody names them, they have their
+     * machines' whole names.
+     */
     static Optional<String> subdomain(String text) {
         return Optional.of(text).filter(name -> name.length() <= 253).filter(IS_SUBDOMAIN);
     }
 
-    /** A host name (RFC 1123, 2.1), made lower case. Its last label is no number, so it is never an address gone wrong. */
+    /**
+     * A host name (RFC 1123, 2.1), made lower case. Its last label is no number, so it is never an address gone wrong.
+     */
     static Optional<String> hostName(String text) {
-        return Optional.of(text.toLowerCase(Locale.ROOT)).filter(name -> name.length() <= 253).filter(IS_NAME).filter(ENDS_IN_NUMBER.negate());
+        return Optional.of(text.toLowerCase(Locale.ROOT))
+                .filter(name -> name.length() <= 253)
+                .filter(IS_NAME)
+                .filter(ENDS_IN_NUMBER.negate());
     }
 
     /** A host name or an IPv4 address. */
@@ -70,7 +90,9 @@ final class Shapes {
     /** {@code http(s)://host[:port][/path]}; no user or password in it, since plans hold no secrets. */
     static Optional<String> httpUrl(String text) {
         return Optional.of(HTTP.matcher(text))
-                .filter(url -> url.matches() && host(url.group(1)).isPresent() && (url.group(3) == null || port(url.group(3)).isPresent()))
+                .filter(url -> url.matches()
+                        && host(url.group(1)).isPresent()
+                        && (url.group(3) == null || port(url.group(3)).isPresent()))
                 .map(url -> text);
     }
 
@@ -81,13 +103,16 @@ final class Shapes {
 
     /** A domain to serve names under: a host name of two labels or more, without the star of a wildcard. */
     static Optional<String> domain(String text) {
-        return hostName(text.endsWith(".") ? text.substring(0, text.length() - 1) : text).filter(name -> name.contains("."));
+        return hostName(text.endsWith(".") ? text.substring(0, text.length() - 1) : text)
+                .filter(name -> name.contains("."));
     }
 
     /** What ACME servers take: one @, a domain behind it (RFC 5321 allows more than anybody has). */
     static Optional<String> email(String text) {
         int at = text.indexOf('@');
-        return Optional.of(text).filter(IS_EMAIL).filter(found -> domain(found.substring(at + 1)).isPresent());
+        return Optional.of(text)
+                .filter(IS_EMAIL)
+                .filter(found -> domain(found.substring(at + 1)).isPresent());
     }
 
     /** An AWS access key id: 16 to 128 of A-Z and 0-9 (docs.aws.amazon.com, IAM, AccessKey). */
@@ -104,7 +129,10 @@ final class Shapes {
     /** {@code host} or {@code host:port}. */
     static Optional<String> hostPort(String text) {
         int colon = text.indexOf(':');
-        boolean well = colon < 0 ? host(text).isPresent() : host(text.substring(0, colon)).isPresent() && port(text.substring(colon + 1)).isPresent();
+        boolean well = colon < 0
+                ? host(text).isPresent()
+                : host(text.substring(0, colon)).isPresent()
+                        && port(text.substring(colon + 1)).isPresent();
         return Optional.of(text).filter(found -> well);
     }
 
@@ -116,15 +144,19 @@ final class Shapes {
 
     /** One certificate or more in PEM; whether they can be read, whoever uses them says. */
     static Optional<String> pem(String text) {
-        return Optional.of(text).filter(found -> found.contains("-----BEGIN CERTIFICATE-----") && found.contains("-----END CERTIFICATE-----"));
+        return Optional.of(text)
+                .filter(found ->
+                        found.contains("-----BEGIN CERTIFICATE-----") && found.contains("-----END CERTIFICATE-----"));
     }
 
     /** An image registry as image names begin with it: {@code docker.io}, {@code nas:5000}; {@code *} is any. */
     static Optional<String> registry(String text) {
         int colon = text.indexOf(':');
-        boolean well = text.equals("*") || (colon < 0
-                ? host(text).isPresent()
-                : host(text.substring(0, colon)).isPresent() && port(text.substring(colon + 1)).isPresent());
+        boolean well = text.equals("*")
+                || (colon < 0
+                        ? host(text).isPresent()
+                        : host(text.substring(0, colon)).isPresent()
+                                && port(text.substring(colon + 1)).isPresent());
         return well ? Optional.of(text) : Optional.empty();
     }
 }

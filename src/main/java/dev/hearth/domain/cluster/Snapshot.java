@@ -34,6 +34,8 @@ public record Snapshot(String node, String name, long bytes, Instant made) {
     }
 
     public By by() {
-        return name.equals(now(node)) ? By.NOW : name.startsWith("etcd-snapshot-") ? By.SCHEDULE : name.startsWith(OURS) ? By.HEARTH : By.HAND;
+        return name.equals(now(node))
+                ? By.NOW
+                : name.startsWith("etcd-snapshot-") ? By.SCHEDULE : name.startsWith(OURS) ? By.HEARTH : By.HAND;
     }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param mirror URL or folder that replaces every download; null for upstream
  * @param releases a releases.yaml that replaces the built-in one; null for the built-in (a mirror's own comes first)
- * @param registries image registry host to the endpoints that serve it, for /etc/rancher/k3s/registries.yaml; empty for none
+ * @param registries image registry host to the endpoints that serve it, for /etc/rancher/k3s/registries.yaml; empty for
+ *     none
  */
 public record Sources(@Nullable String mirror, @Nullable String releases, SortedMap<String, List<String>> registries) {
     public Sources {

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  * @param jump the host to go through first (as ssh -J); null for none
  */
 public record SshAccess(
-        String host, int port, String user, Login login, @Nullable SecretRef sudoPassword, @Nullable SshAccess jump) {
+        String host,
+        int port,
+        String user,
+        Login login,
+        @Nullable SecretRef sudoPassword,
+        @Nullable SshAccess jump) {
 
     public SshAccess {
         if (port < 1 || port > 65_535) {
@@ -31,7 +36,8 @@ public record SshAccess(
     public sealed interface Login {
         /** Whether an agent proves it, which may ask the user each time, or wait for a touch. */
         default boolean byAgent() {
-            return this instanceof Agent || (this instanceof KeyFile key && key.path().endsWith(".pub"));
+            return this instanceof Agent
+                    || (this instanceof KeyFile key && key.path().endsWith(".pub"));
         }
 
         /**

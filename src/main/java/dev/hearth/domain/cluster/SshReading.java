@@ -18,10 +18,15 @@ final class SshReading {
     static void check(String prefix, ClusterDraft.Ssh ssh, Findings findings) {
         findings.optional(Field.of(prefix + "user"), ssh.user(), "user", Shapes::user);
         findings.optional(Field.of(prefix + "port"), ssh.port(), "port", Shapes::port);
-        findings.optional(Field.of(prefix + "login"), ssh.login(), "login", text -> oneOf(text, "key", "agent", "password"));
+        findings.optional(
+                Field.of(prefix + "login"), ssh.login(), "login", text -> oneOf(text, "key", "agent", "password"));
         findings.optional(Field.of(prefix + "key"), ssh.key(), "path", Shapes::path);
         findings.optional(Field.of(prefix + "sudo"), ssh.sudo(), "sudo", text -> oneOf(text, "password", "none"));
-        findings.optional(Field.of(prefix + "jump"), ssh.jump(), "jump", text -> oneOf(text, JumpHost.NONE).or(() -> JumpHost.parse(text).map(JumpHost::host)));
+        findings.optional(
+                Field.of(prefix + "jump"),
+                ssh.jump(),
+                "jump",
+                text -> oneOf(text, JumpHost.NONE).or(() -> JumpHost.parse(text).map(JumpHost::host)));
     }
 
     static ClusterDraft.Ssh merge(ClusterDraft.Ssh shared, ClusterDraft.Ssh own) {
@@ -45,23 +50,33 @@ final class SshReading {
         if (user.isEmpty() || port.isEmpty() || login.isEmpty() || !sudo || (jump.isEmpty() && !direct)) {
             return Optional.empty();
         }
-        boolean asks = !user.get().equals("root") && oneOf(merged.sudo(), "none").isEmpty();
-        return Optional.of(new SshAccess(host, port.get(), user.get(), login.get(), asks ? SecretRef.sudoPassword(node) : null,
+        boolean asks =
+                !user.get().equals("root") && oneOf(merged.sudo(), "none").isEmpty();
+        return Optional.of(new SshAccess(
+                host,
+                port.get(),
+                user.get(),
+                login.get(),
+                asks ? SecretRef.sudoPassword(node) : null,
                 direct ? null : through(jump.orElseThrow(), host, port.get(), user.get(), login.get())));
     }
 
     /** A node that is the shared jump host is reached directly. */
     private static @Nullable SshAccess through(JumpHost jump, String host, int port, String user, Login login) {
         boolean itself = jump.host().equals(host) && jump.port() == port;
-        return itself ? null : new SshAccess(jump.host(), jump.port(), jump.user().isEmpty() ? user : jump.user(), login, null, null);
+        return itself
+                ? null
+                : new SshAccess(
+                        jump.host(), jump.port(), jump.user().isEmpty() ? user : jump.user(), login, null, null);
     }
 
     private static Optional<Login> login(String node, ClusterDraft.Ssh merged) {
         return oneOf(merged.login(), "", "key", "agent", "password").flatMap(kind -> switch (kind) {
             case "agent" -> Optional.of(new Login.Agent());
             case "password" -> Optional.of(new Login.Password(SecretRef.sshPassword(node)));
-            default -> Shapes.path(merged.key().isEmpty() ? USUAL_KEY : merged.key())
-                    .map(path -> new Login.KeyFile(path, SecretRef.keyPassphrase(node)));
+            default ->
+                Shapes.path(merged.key().isEmpty() ? USUAL_KEY : merged.key())
+                        .map(path -> new Login.KeyFile(path, SecretRef.keyPassphrase(node)));
         });
     }
 

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a run leaves as evidence of a node that left its cluster while nobody could reach it: k3s is on its disk still, and joins again by itself when
- * the machine is switched on. Whoever reads the run says so.
+ * What a run leaves as evidence of a node that left its cluster while nobody could reach it: k3s is on its disk still,
+ * and joins again by itself when the machine is switched on. Whoever reads the run says so.
  */
 public final class Unreached {
     private static final String LEFT = " not reachable, k3s still on its disk";

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** What the user asks for: the draft as typed, the specification as checked, nodes, roles, quorum. Pure. Tested by tables. */
+/**
+ * What the user asks for: the draft as typed, the specification as checked, nodes, roles, quorum. Pure. Tested by
+ * tables.
+ */
 @NullMarked
 package dev.hearth.domain.cluster;
 

@@ -10,16 +10,26 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * For each address of a subnet who has it and whether that collides: what the map of cells draws. A cell with several owners
- * shows the most particular one: one address before a range, and what is on the LAN before what is planned. Made in one
- * pass over the claims, so that a /16 can be made again while a block is dragged.
+ * For each address of a subnet who has it and whether that collides: what the map of cells draws. A cell with several
+ * owners shows the most particular one: one address before a range, and what is on the LAN before what is planned. Made
+ * in one pass over the claims, so that a /16 can be made again while a block is dragged.
  */
 public final class AddressMap {
     /** The largest subnet that has a map: 65,536 cells. */
     public static final int LARGEST = 16;
 
-    private static final List<Kind> FROM_BELOW =
-            List.of(Kind.RESERVED, Kind.DHCP, Kind.POOL, Kind.DESKTOP, Kind.DNS, Kind.TRAEFIK, Kind.VIP, Kind.NODE, Kind.GATEWAY, Kind.BROADCAST, Kind.NETWORK);
+    private static final List<Kind> FROM_BELOW = List.of(
+            Kind.RESERVED,
+            Kind.DHCP,
+            Kind.POOL,
+            Kind.DESKTOP,
+            Kind.DNS,
+            Kind.TRAEFIK,
+            Kind.VIP,
+            Kind.NODE,
+            Kind.GATEWAY,
+            Kind.BROADCAST,
+            Kind.NETWORK);
     private static final int CONFLICT = 1 << 31;
 
     private final Claims claims;
@@ -62,7 +72,9 @@ public final class AddressMap {
 
     /** The cell of an address of the subnet; empty for any other. */
     public Optional<Integer> cell(Ipv4 address) {
-        return claims.subnet().contains(address) ? Optional.of((int) (address.bits() - claims.subnet().first().bits())) : Optional.empty();
+        return claims.subnet().contains(address)
+                ? Optional.of((int) (address.bits() - claims.subnet().first().bits()))
+                : Optional.empty();
     }
 
     /** The owner that the cell shows; empty for a free address. */
@@ -73,7 +85,10 @@ public final class AddressMap {
     /** All that have the address, the one that the cell shows first. */
     public List<Owner> owners(int cell) {
         Ipv4 address = address(cell);
-        return layers.reversed().stream().filter(claim -> claim.addresses().contains(address)).map(Claim::owner).toList();
+        return layers.reversed().stream()
+                .filter(claim -> claim.addresses().contains(address))
+                .map(Claim::owner)
+                .toList();
     }
 
     /** The whole map as neighbours that look alike, from the first cell to the last: quicker to draw than cells. */
@@ -98,7 +113,9 @@ public final class AddressMap {
     }
 
     private void paint(AddressRange addresses, int value) {
-        addresses.intersection(subnet().range()).ifPresent(inside -> Arrays.fill(cells, index(inside.first()), index(inside.last()) + 1, value));
+        addresses
+                .intersection(subnet().range())
+                .ifPresent(inside -> Arrays.fill(cells, index(inside.first()), index(inside.last()) + 1, value));
     }
 
     private void mark(AddressRange addresses) {
@@ -119,7 +136,8 @@ public final class AddressMap {
             layers.add(Claim.of(Owner.NETWORK, claims.subnet().first()));
             layers.add(Claim.of(Owner.BROADCAST, broadcast));
         });
-        layers.sort(Comparator.<Claim>comparingInt(claim -> FROM_BELOW.indexOf(claim.owner().kind()))
+        layers.sort(Comparator.<Claim>comparingInt(
+                        claim -> FROM_BELOW.indexOf(claim.owner().kind()))
                 .thenComparing(Claim::owner, Comparator.reverseOrder()));
         return List.copyOf(layers);
     }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /**
- * The three reservations of a cluster on a LAN: the API's shared address, the addresses for Services, and
- * Traefik's among them.
+ * The three reservations of a cluster on a LAN: the API's shared address, the addresses for Services, and Traefik's
+ * among them.
  *
  * @param vip shared address of the Kubernetes API, announced by kube-vip
  * @param pool addresses that MetalLB hands to Services
@@ -26,24 +26,44 @@ public record AddressPlan(Lan lan, Ipv4 vip, AddressRange pool, Ipv4 traefik) {
     private static final int NEAR = 256;
 
     /**
-     * How many addresses a pool has at least: Traefik's and one for another Service; in a /29 or /30, where every address
-     * counts, Traefik's alone.
+     * How many addresses a pool has at least: Traefik's and one for another Service; in a /29 or /30, where every
+     * address counts, Traefik's alone.
      */
     public static int smallestPool(Cidr subnet) {
         return subnet.prefix() >= 29 ? 1 : 2;
     }
 
-    /** An address for a further node: the first after those of the nodes that collides with nothing; empty when there is none near them. */
+    /**
+     * An address for a further node: the first after those of the nodes that collides with nothing; empty when there is
+     * none near them.
+     */
     public Optional<Ipv4> forNode() {
-        Ipv4 last = lan.nodes().values().stream().max(Comparator.naturalOrder()).orElse(lan.subnet().hosts().first());
+        Ipv4 last = lan.nodes().values().stream()
+                .max(Comparator.naturalOrder())
+                .orElse(lan.subnet().hosts().first());
         int before = conflicts().size();
-        return LongStream.rangeClosed(1, NEAR).mapToObj(last::plus).filter(lan.subnet()::contains).filter(each -> with(each).conflicts().size() == before).findFirst();
+        return LongStream.rangeClosed(1, NEAR)
+                .mapToObj(last::plus)
+                .filter(lan.subnet()::contains)
+                .filter(each -> with(each).conflicts().size() == before)
+                .findFirst();
     }
 
     private AddressPlan with(Ipv4 node) {
         SortedMap<String, Ipv4> nodes = new TreeMap<>(lan.nodes());
         nodes.put("", node);
-        return new AddressPlan(new Lan(lan.subnet(), lan.gateway(), lan.dnsServers(), lan.dhcp(), lan.desktop(), nodes, lan.reserved()), vip, pool, traefik);
+        return new AddressPlan(
+                new Lan(
+                        lan.subnet(),
+                        lan.gateway(),
+                        lan.dnsServers(),
+                        lan.dhcp(),
+                        lan.desktop(),
+                        nodes,
+                        lan.reserved()),
+                vip,
+                pool,
+                traefik);
     }
 
     /** All that collides, each pair of owners once, sorted. */

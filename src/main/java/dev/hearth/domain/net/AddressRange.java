@@ -21,7 +21,10 @@ public record AddressRange(Ipv4 first, Ipv4 last) {
         return new AddressRange(address, address);
     }
 
-    /** Reads {@code a.b.c.d-e.f.g.h}, the short {@code a.b.c.d-h}, a CIDR or one address, as MetalLB and routers write them. */
+    /**
+     * Reads {@code a.b.c.d-e.f.g.h}, the short {@code a.b.c.d-h}, a CIDR or one address, as MetalLB and routers write
+     * them.
+     */
     public static Optional<AddressRange> parse(String text) {
         String stripped = text.strip();
         if (stripped.indexOf('/') >= 0) {
@@ -37,7 +40,8 @@ public record AddressRange(Ipv4 first, Ipv4 last) {
             return Optional.empty();
         }
         String start = first.get().toString();
-        Optional<Ipv4> last = Ipv4.parse(end.indexOf('.') >= 0 ? end : start.substring(0, start.lastIndexOf('.') + 1) + end);
+        Optional<Ipv4> last =
+                Ipv4.parse(end.indexOf('.') >= 0 ? end : start.substring(0, start.lastIndexOf('.') + 1) + end);
         return last.filter(ip -> ip.compareTo(first.get()) >= 0).map(ip -> new AddressRange(first.get(), ip));
     }
 
@@ -64,7 +68,8 @@ public record AddressRange(Ipv4 first, Ipv4 last) {
     /** The addresses that both have. */
     public Optional<AddressRange> intersection(AddressRange other) {
         return overlaps(other)
-                ? Optional.of(new AddressRange(max(first, other.first), last.compareTo(other.last) <= 0 ? last : other.last))
+                ? Optional.of(
+                        new AddressRange(max(first, other.first), last.compareTo(other.last) <= 0 ? last : other.last))
                 : Optional.empty();
     }
 

@@ -12,7 +12,8 @@ import java.util.regex.Pattern;
  * @param prefix 0 to 32
  */
 public record Cidr(Ipv4 network, int prefix) {
-    private static final Predicate<String> PREFIX = Pattern.compile("[0-9]|[12][0-9]|3[0-2]").asMatchPredicate();
+    private static final Predicate<String> PREFIX =
+            Pattern.compile("[0-9]|[12][0-9]|3[0-2]").asMatchPredicate();
 
     public Cidr {
         if (prefix < 0 || prefix > 32) {
@@ -30,7 +31,8 @@ public record Cidr(Ipv4 network, int prefix) {
 
     /** Reads {@code a.b.c.d/n}; empty when it is no such thing or has host bits set (see {@link #suggest}). */
     public static Optional<Cidr> parse(String text) {
-        return suggest(text).filter(cidr -> cidr.network().equals(Ipv4.parse(address(text)).orElseThrow()));
+        return suggest(text)
+                .filter(cidr -> cidr.network().equals(Ipv4.parse(address(text)).orElseThrow()));
     }
 
     /** What was meant by {@code a.b.c.d/n}, host bits cleared: 192.168.5.7/24 gives 192.168.5.0/24. */

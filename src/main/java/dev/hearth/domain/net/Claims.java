@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 /**
  * Who has which addresses of a LAN: of a whole plan, or of as much as is known of one that is still being typed.
  *
- * @param list without network, broadcast, subnet and k3s's own networks, which follow from {@code subnet}; sorted by owner
+ * @param list without network, broadcast, subnet and k3s's own networks, which follow from {@code subnet}; sorted by
+ *     owner
  */
 public record Claims(Cidr subnet, List<Claim> list) {
     /** @throws IllegalArgumentException when an owner is named twice */
@@ -50,11 +51,17 @@ public record Claims(Cidr subnet, List<Claim> list) {
 
     /** With that owner too. */
     public Claims with(Owner owner, AddressRange addresses) {
-        return new Claims(subnet, Stream.concat(list.stream(), Stream.of(new Claim(owner, addresses))).toList());
+        return new Claims(
+                subnet,
+                Stream.concat(list.stream(), Stream.of(new Claim(owner, addresses)))
+                        .toList());
     }
 
     public Optional<AddressRange> of(Owner owner) {
-        return list.stream().filter(claim -> claim.owner().equals(owner)).map(Claim::addresses).findFirst();
+        return list.stream()
+                .filter(claim -> claim.owner().equals(owner))
+                .map(Claim::addresses)
+                .findFirst();
     }
 
     /** All that collides, each pair of owners once, sorted. */

@@ -11,7 +11,8 @@ import java.util.List;
  * @param other after {@code owner} in the order of owners, so that a pair has one form
  * @param addresses where they collide
  */
-public record Conflict(ConflictCode code, Owner owner, Owner other, AddressRange addresses) implements Comparable<Conflict> {
+public record Conflict(ConflictCode code, Owner owner, Owner other, AddressRange addresses)
+        implements Comparable<Conflict> {
     private static final Comparator<Conflict> ORDER = Comparator.comparing(Conflict::owner)
             .thenComparing(Conflict::other)
             .thenComparing(Conflict::code)
@@ -25,7 +26,9 @@ public record Conflict(ConflictCode code, Owner owner, Owner other, AddressRange
 
     /** The same conflict, whoever is named first. */
     static Conflict between(ConflictCode code, Owner one, Owner two, AddressRange addresses) {
-        return one.compareTo(two) < 0 ? new Conflict(code, one, two, addresses) : new Conflict(code, two, one, addresses);
+        return one.compareTo(two) < 0
+                ? new Conflict(code, one, two, addresses)
+                : new Conflict(code, two, one, addresses);
     }
 
     /** Both, the one that gives way first. */

@@ -10,13 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The rules of who may share addresses with whom. What one machine can be at once is no conflict: the router is often a name
- * server, and Hearth may run on a node. A router keeps itself out of its own DHCP range, whatever that range says, and whom
- * it reserved an address for; whether it did that for a node the preflight asks. A desktop or a name server may have any lease.
+ * The rules of who may share addresses with whom. What one machine can be at once is no conflict: the router is often a
+ * name server, and Hearth may run on a node. A router keeps itself out of its own DHCP range, whatever that range says,
+ * and whom it reserved an address for; whether it did that for a node the preflight asks. A desktop or a name server
+ * may have any lease.
  */
 final class Conflicts {
     private static final Set<Kind> ROLES = EnumSet.of(Kind.DNS, Kind.DESKTOP);
-    private static final Set<Kind> FOUND_ON_A_LAN = EnumSet.of(Kind.DNS, Kind.DESKTOP, Kind.GATEWAY, Kind.NODE, Kind.DHCP);
+    private static final Set<Kind> FOUND_ON_A_LAN =
+            EnumSet.of(Kind.DNS, Kind.DESKTOP, Kind.GATEWAY, Kind.NODE, Kind.DHCP);
 
     /** What the cluster takes, and nothing that is reserved may be. */
     private static final Set<Kind> PLANNED = EnumSet.of(Kind.VIP, Kind.POOL, Kind.TRAEFIK);
@@ -48,7 +50,8 @@ final class Conflicts {
         for (int i = 0; i < sorted.size(); i++) {
             Claim one = sorted.get(i);
             for (int j = i + 1; j < sorted.size(); j++) {
-                Optional<AddressRange> shared = one.addresses().intersection(sorted.get(j).addresses());
+                Optional<AddressRange> shared =
+                        one.addresses().intersection(sorted.get(j).addresses());
                 if (shared.isEmpty()) {
                     break;
                 }
@@ -60,7 +63,8 @@ final class Conflicts {
     private void pair(Owner one, Owner two, AddressRange shared) {
         Set<Kind> kinds = EnumSet.of(one.kind(), two.kind());
         if (!mayShare(one.kind(), two.kind())) {
-            ConflictCode code = kinds.contains(Kind.NETWORK) ? ConflictCode.ON_NETWORK_ADDRESS
+            ConflictCode code = kinds.contains(Kind.NETWORK)
+                    ? ConflictCode.ON_NETWORK_ADDRESS
                     : kinds.contains(Kind.BROADCAST) ? ConflictCode.ON_BROADCAST_ADDRESS : ConflictCode.OVERLAP;
             found.add(Conflict.between(code, one, two, shared));
         }
@@ -71,9 +75,13 @@ final class Conflicts {
         if (kinds.contains(Kind.RESERVED)) {
             return !PLANNED.contains(one) && !PLANNED.contains(two);
         }
-        boolean sameMachine = (ROLES.contains(one) && FOUND_ON_A_LAN.contains(two)) || (ROLES.contains(two) && FOUND_ON_A_LAN.contains(one));
+        boolean sameMachine = (ROLES.contains(one) && FOUND_ON_A_LAN.contains(two))
+                || (ROLES.contains(two) && FOUND_ON_A_LAN.contains(one));
         boolean routerKnows = kinds.contains(Kind.DHCP)
-                && (kinds.contains(Kind.GATEWAY) || kinds.contains(Kind.NODE) || kinds.contains(Kind.NETWORK) || kinds.contains(Kind.BROADCAST));
+                && (kinds.contains(Kind.GATEWAY)
+                        || kinds.contains(Kind.NODE)
+                        || kinds.contains(Kind.NETWORK)
+                        || kinds.contains(Kind.BROADCAST));
         return sameMachine || routerKnows || kinds.equals(EnumSet.of(Kind.TRAEFIK, Kind.POOL));
     }
 
@@ -90,10 +98,14 @@ final class Conflicts {
     }
 
     private void clusterNetworks(Owner owner, AddressRange addresses) {
-        addresses.intersection(AddressPlan.PODS.range())
-                .ifPresent(where -> found.add(Conflict.between(ConflictCode.CLUSTER_NETWORK, owner, Owner.PODS, where)));
-        addresses.intersection(AddressPlan.SERVICES.range())
-                .ifPresent(where -> found.add(Conflict.between(ConflictCode.CLUSTER_NETWORK, owner, Owner.SERVICES, where)));
+        addresses
+                .intersection(AddressPlan.PODS.range())
+                .ifPresent(
+                        where -> found.add(Conflict.between(ConflictCode.CLUSTER_NETWORK, owner, Owner.PODS, where)));
+        addresses
+                .intersection(AddressPlan.SERVICES.range())
+                .ifPresent(where ->
+                        found.add(Conflict.between(ConflictCode.CLUSTER_NETWORK, owner, Owner.SERVICES, where)));
     }
 
     private void traefik(Claims claims) {

@@ -14,8 +14,8 @@ import java.util.Optional;
 public record DhcpAdvice(AddressRange present, AddressRange enter) {
 
     /**
-     * The largest part of the present range that has none of the cluster's addresses (VIP, pool, Traefik, nodes) and nothing that is reserved; of
-     * equal ones the lowest.
+     * The largest part of the present range that has none of the cluster's addresses (VIP, pool, Traefik, nodes) and
+     * nothing that is reserved; of equal ones the lowest.
      *
      * @return empty when there is no DHCP range, or when nothing of it remains
      */
@@ -24,16 +24,20 @@ public record DhcpAdvice(AddressRange present, AddressRange enter) {
         if (present == null) {
             return Optional.empty();
         }
-        List<AddressRange> parts = present.intersection(plan.lan().subnet().hosts()).stream().toList();
+        List<AddressRange> parts =
+                present.intersection(plan.lan().subnet().hosts()).stream().toList();
         for (Claim claim : Claims.of(plan).list()) {
             switch (claim.owner().kind()) {
                 case VIP, POOL, TRAEFIK, NODE, RESERVED ->
-                    parts = parts.stream().flatMap(part -> part.minus(claim.addresses()).stream()).toList();
+                    parts = parts.stream()
+                            .flatMap(part -> part.minus(claim.addresses()).stream())
+                            .toList();
                 default -> {}
             }
         }
         return parts.stream()
-                .max(Comparator.comparingLong(AddressRange::size).thenComparing(AddressRange::first, Comparator.reverseOrder()))
+                .max(Comparator.comparingLong(AddressRange::size)
+                        .thenComparing(AddressRange::first, Comparator.reverseOrder()))
                 .map(enter -> new DhcpAdvice(present, enter));
     }
 

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 public record Ipv4(long bits) implements Comparable<Ipv4> {
     public static final long MAX = 0xFFFF_FFFFL;
 
-    private static final Predicate<String> NUMBER = Pattern.compile("0|[1-9][0-9]{0,2}").asMatchPredicate();
+    private static final Predicate<String> NUMBER =
+            Pattern.compile("0|[1-9][0-9]{0,2}").asMatchPredicate();
 
     public Ipv4 {
         if (bits < 0 || bits > MAX) {
@@ -21,7 +22,10 @@ public record Ipv4(long bits) implements Comparable<Ipv4> {
         }
     }
 
-    /** Reads dotted decimal: four numbers of 0 to 255, no leading zeros (RFC 6943, section 3.1.1: they are read as octal by some). */
+    /**
+     * Reads dotted decimal: four numbers of 0 to 255, no leading zeros (RFC 6943, section 3.1.1: they are read as octal
+     * by some).
+     */
     public static Optional<Ipv4> parse(String text) {
         String[] parts = text.strip().split("\\.", -1);
         if (parts.length != 4) {

@@ -34,16 +34,25 @@ public record Lan(
     }
 
     /** One of which nothing is reserved. */
-    public Lan(Cidr subnet, @Nullable Ipv4 gateway, List<Ipv4> dnsServers, @Nullable AddressRange dhcp, @Nullable Ipv4 desktop, SortedMap<String, Ipv4> nodes) {
+    public Lan(
+            Cidr subnet,
+            @Nullable Ipv4 gateway,
+            List<Ipv4> dnsServers,
+            @Nullable AddressRange dhcp,
+            @Nullable Ipv4 desktop,
+            SortedMap<String, Ipv4> nodes) {
         this(subnet, gateway, dnsServers, dhcp, desktop, nodes, null);
     }
 
     /**
-     * What the router of such a subnet hands out as it comes from the factory. Only the FRITZ!Box has a subnet that gives it away; what AVM's manuals
-     * say of it ("DHCP Server for IPv4", FRITZ!Box 7560) has been the same for all models.
+     * What the router of such a subnet hands out as it comes from the factory. Only the FRITZ!Box has a subnet that
+     * gives it away; what AVM's manuals say of it ("DHCP Server for IPv4", FRITZ!Box 7560) has been the same for all
+     * models.
      */
     public static Optional<AddressRange> factoryDhcp(Cidr subnet) {
-        return subnet.equals(FRITZBOX) ? Optional.of(AddressRange.of("192.168.178.20-192.168.178.200")) : Optional.empty();
+        return subnet.equals(FRITZBOX)
+                ? Optional.of(AddressRange.of("192.168.178.20-192.168.178.200"))
+                : Optional.empty();
     }
 
     /** The same LAN with the desktop at that address; null when it is elsewhere. */

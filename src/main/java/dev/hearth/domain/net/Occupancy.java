@@ -15,9 +15,11 @@ import java.util.TreeMap;
  * @param leases addresses that machines have by DHCP, by node name; {@link #DESKTOP} for this computer
  * @param told when each of them last told how it came by its address, also those that have it otherwise
  */
-public record Occupancy(SortedMap<Ipv4, Sighting> sightings, SortedMap<String, Lease> leases, SortedMap<String, Instant> told) {
+public record Occupancy(
+        SortedMap<Ipv4, Sighting> sightings, SortedMap<String, Lease> leases, SortedMap<String, Instant> told) {
     /** No node has such a name. */
     public static final String DESKTOP = "";
+
     public static final Occupancy NONE = new Occupancy(new TreeMap<>(), new TreeMap<>());
     private static final int SSH = 22;
 
@@ -32,8 +34,13 @@ public record Occupancy(SortedMap<Ipv4, Sighting> sightings, SortedMap<String, L
     }
 
     public static Occupancy of(Collection<Sighting> seen) {
-        return NONE.with(new Occupancy(seen.stream()
-                .collect(TreeMap::new, (map, one) -> map.merge(one.address(), one, Sighting::with), TreeMap::putAll), new TreeMap<>()));
+        return NONE.with(new Occupancy(
+                seen.stream()
+                        .collect(
+                                TreeMap::new,
+                                (map, one) -> map.merge(one.address(), one, Sighting::with),
+                                TreeMap::putAll),
+                new TreeMap<>()));
     }
 
     /** Together with what others saw; of one address the younger counts. */
@@ -51,7 +58,10 @@ public record Occupancy(SortedMap<Ipv4, Sighting> sightings, SortedMap<String, L
     /** These were looked for just now: what is not in {@code found} has gone. */
     public Occupancy looked(Collection<Ipv4> targets, Occupancy found) {
         SortedMap<Ipv4, Sighting> rest = new TreeMap<>(sightings);
-        rest.keySet().removeAll(targets.stream().filter(target -> !found.sightings.containsKey(target)).toList());
+        rest.keySet()
+                .removeAll(targets.stream()
+                        .filter(target -> !found.sightings.containsKey(target))
+                        .toList());
         return new Occupancy(rest, leases, told).with(found);
     }
 
@@ -60,7 +70,13 @@ public record Occupancy(SortedMap<Ipv4, Sighting> sightings, SortedMap<String, L
     }
 
     public List<Sighting> in(AddressRange range) {
-        return List.copyOf(sightings.subMap(range.first(), range.last().bits() == Ipv4.MAX ? range.last() : range.last().plus(1)).values());
+        return List.copyOf(sightings
+                .subMap(
+                        range.first(),
+                        range.last().bits() == Ipv4.MAX
+                                ? range.last()
+                                : range.last().plus(1))
+                .values());
     }
 
     /** Addresses from the router that are not among those which it is said to hand out, by node name. */
@@ -72,6 +88,8 @@ public record Occupancy(SortedMap<Ipv4, Sighting> sightings, SortedMap<String, L
 
     /** Machines that let in by SSH. */
     public List<Sighting> ssh() {
-        return sightings.values().stream().filter(sighting -> sighting.ports().contains(SSH)).toList();
+        return sightings.values().stream()
+                .filter(sighting -> sighting.ports().contains(SSH))
+                .toList();
     }
 }

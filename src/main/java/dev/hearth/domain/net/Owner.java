@@ -23,7 +23,8 @@ public record Owner(Kind kind, String name) implements Comparable<Owner> {
     public static final Owner PODS = new Owner(Kind.PODS, "");
     public static final Owner SERVICES = new Owner(Kind.SERVICES, "");
 
-    private static final Comparator<Owner> ORDER = Comparator.comparing(Owner::kind).thenComparing(Owner::name);
+    private static final Comparator<Owner> ORDER =
+            Comparator.comparing(Owner::kind).thenComparing(Owner::name);
 
     public static Owner node(String name) {
         return new Owner(Kind.NODE, name);

@@ -19,18 +19,30 @@ public record Sighting(Ipv4 address, Instant at, SortedSet<Integer> ports, Strin
         ports = Collections.unmodifiableSortedSet(new TreeSet<>(ports));
     }
 
-    /** Whether its hardware address was made up, by a phone for its privacy or for a virtual machine (IEEE 802: the second bit). */
+    /**
+     * Whether its hardware address was made up, by a phone for its privacy or for a virtual machine (IEEE 802: the
+     * second bit).
+     */
     public boolean madeUp() {
         return mac.length() > 1 && (Character.digit(mac.charAt(1), 16) & 2) != 0;
     }
 
-    /** The younger of two, with what only the older one knows: a machine keeps its name, but another one may have another. */
+    /**
+     * The younger of two, with what only the older one knows: a machine keeps its name, but another one may have
+     * another.
+     */
     Sighting with(Sighting other) {
         boolean older = other.at.isBefore(at);
         Sighting young = older ? this : other;
         Sighting old = older ? other : this;
         boolean same = young.mac.isEmpty() || old.mac.isEmpty() || young.mac.equals(old.mac);
-        return !same ? young : new Sighting(address, young.at, young.ports.isEmpty() ? old.ports : young.ports,
-                young.mac.isEmpty() ? old.mac : young.mac, young.name.isEmpty() ? old.name : young.name);
+        return !same
+                ? young
+                : new Sighting(
+                        address,
+                        young.at,
+                        young.ports.isEmpty() ? old.ports : young.ports,
+                        young.mac.isEmpty() ? old.mac : young.mac,
+                        young.name.isEmpty() ? old.name : young.name);
     }
 }

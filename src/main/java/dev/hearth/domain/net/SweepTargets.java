@@ -6,7 +6,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 
-/** Which addresses to look for: all of up to a /22; of a larger subnet what is around its planned and known addresses, and this computer. */
+/**
+ * Which addresses to look for: all of up to a /22; of a larger subnet what is around its planned and known addresses,
+ * and this computer.
+ */
 public final class SweepTargets {
     private static final int SMALL = 22;
     /** As large as most LANs: machines that were set up at one desk are near one another. */
@@ -32,15 +35,26 @@ public final class SweepTargets {
         } else {
             for (Claim claim : claims.list()) {
                 long first = claim.addresses().first().bits();
-                add(targets, hosts, first - AROUND, Math.min(claim.addresses().last().bits(), first + MOST) + AROUND);
+                add(
+                        targets,
+                        hosts,
+                        first - AROUND,
+                        Math.min(claim.addresses().last().bits(), first + MOST) + AROUND);
             }
-            claims.of(Owner.DESKTOP).map(desktop -> Cidr.around(desktop.first(), DESK)).ifPresent(near -> add(targets, hosts, near.first().bits(), near.last().bits()));
+            claims.of(Owner.DESKTOP)
+                    .map(desktop -> Cidr.around(desktop.first(), DESK))
+                    .ifPresent(near ->
+                            add(targets, hosts, near.first().bits(), near.last().bits()));
         }
         claims.of(Owner.DESKTOP).ifPresent(desktop -> targets.remove(desktop.first()));
         return List.copyOf(targets);
     }
 
     private static void add(Set<Ipv4> targets, AddressRange hosts, long first, long last) {
-        LongStream.rangeClosed(Math.max(first, hosts.first().bits()), Math.min(last, hosts.last().bits())).mapToObj(Ipv4::new).forEach(targets::add);
+        LongStream.rangeClosed(
+                        Math.max(first, hosts.first().bits()),
+                        Math.min(last, hosts.last().bits()))
+                .mapToObj(Ipv4::new)
+                .forEach(targets::add);
     }
 }

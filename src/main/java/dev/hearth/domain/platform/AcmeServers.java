@@ -10,13 +10,20 @@ import org.jspecify.annotations.Nullable;
  * @param staging asked first
  * @param ca certificates in PEM that the cluster trusts when it speaks to them; null for the usual ones
  */
-public record AcmeServers(String staging, String production, @Nullable String ca) {
+public record AcmeServers(
+        String staging, String production, @Nullable String ca) {
     /** letsencrypt.org/docs/staging-environment. */
     public static final AcmeServers LETS_ENCRYPT = new AcmeServers(
-            "https://acme-staging-v02.api.letsencrypt.org/directory", "https://acme-v02.api.letsencrypt.org/directory", null);
+            "https://acme-staging-v02.api.letsencrypt.org/directory",
+            "https://acme-v02.api.letsencrypt.org/directory",
+            null);
 
-    /** The production CA's name in CAA records (letsencrypt.org/docs/caa); empty for servers whose name is not known. */
+    /**
+     * The production CA's name in CAA records (letsencrypt.org/docs/caa); empty for servers whose name is not known.
+     */
     public Optional<String> authority() {
-        return production.matches("https://[a-z0-9.-]+\\.letsencrypt\\.org(:443)?/.*") ? Optional.of("letsencrypt.org") : Optional.empty();
+        return production.matches("https://[a-z0-9.-]+\\.letsencrypt\\.org(:443)?/.*")
+                ? Optional.of("letsencrypt.org")
+                : Optional.empty();
     }
 }

@@ -5,7 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Who signs the wildcard certificate. */
 public sealed interface CertificateSource {
-    /** A CA that cert-manager makes and keeps in the cluster: no domain and no provider are needed, browsers must be told to trust it. */
+    /**
+     * A CA that cert-manager makes and keeps in the cluster: no domain and no provider are needed, browsers must be
+     * told to trust it.
+     */
     record PrivateCa() implements CertificateSource {}
 
     /**

@@ -15,7 +15,10 @@ public sealed interface GitTarget {
     /** None for now: Argo CD is installed and follows nothing. */
     record None() implements GitTarget {}
 
-    /** A repository in a folder of the desktop, for a first look: the cluster cannot read it, so Argo CD follows nothing. */
+    /**
+     * A repository in a folder of the desktop, for a first look: the cluster cannot read it, so Argo CD follows
+     * nothing.
+     */
     record Folder(String path) implements GitTarget {}
 
     /**
@@ -27,7 +30,8 @@ public sealed interface GitTarget {
      */
     record Ssh(String url, String branch, @Nullable String key) implements GitTarget {
         /** git-clone(1), "GIT URLS": with a scheme, or as scp writes it. */
-        private static final Pattern PLACE = Pattern.compile("ssh://(?:([^@/]+)@)?([^:/]+)(?::([0-9]+))?/.*|(?:([^@/]+)@)?([^:/]+):.*");
+        private static final Pattern PLACE =
+                Pattern.compile("ssh://(?:([^@/]+)@)?([^:/]+)(?::([0-9]+))?/.*|(?:([^@/]+)@)?([^:/]+):.*");
 
         public String host() {
             return part(2, 5, "");
@@ -57,7 +61,11 @@ public sealed interface GitTarget {
      * @param user what the host wants beside a token, often anything
      * @param ca certificates in PEM that Hearth and Argo CD trust when they speak to the host; null for the usual ones
      */
-    record Https(String url, String branch, String user, @Nullable String ca) implements GitTarget {
+    record Https(
+            String url,
+            String branch,
+            String user,
+            @Nullable String ca) implements GitTarget {
         public Https(String url, String branch, String user) {
             this(url, branch, user, null);
         }

@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lines of the owner's own files in the repository that ask for two copies of something, which three nodes could hold three times.
- * Single lines, so that everything else of a file stays as its owner wrote it. Argo CD's own files are Hearth's and follow the plan:
- * what is offered for it has no lines.
+ * Lines of the owner's own files in the repository that ask for two copies of something, which three nodes could hold
+ * three times. Single lines, so that everything else of a file stays as its owner wrote it. Argo CD's own files are
+ * Hearth's and follow the plan: what is offered for it has no lines.
  */
 public record MoreCopies(What what, List<Line> lines) {
     /** From how many nodes on a third copy has a place of its own. */
@@ -27,10 +27,12 @@ public record MoreCopies(What what, List<Line> lines) {
     private static final Pattern CLUSTER = Pattern.compile("(?m)^kind: *[\"']?Cluster[\"']? *(#.*)?$");
     private static final Pattern INSTANCES = Pattern.compile("( *instances: *)2( *(#.*)?)");
     private static final Pattern SETTING = Pattern.compile("(?m)^apiVersion: *[\"']?longhorn\\.io/.*$");
-    private static final Pattern SETTING_NAME = Pattern.compile("(?m)^ +name: *[\"']?default-replica-count[\"']? *(#.*)?$");
+    private static final Pattern SETTING_NAME =
+            Pattern.compile("(?m)^ +name: *[\"']?default-replica-count[\"']? *(#.*)?$");
     private static final Pattern VALUE = Pattern.compile("(value: *[\"']?)2([\"']? *(#.*)?)");
     /** Values of Longhorn's chart; no other has these names. */
-    private static final Pattern REPLICAS = Pattern.compile("( *(?:defaultReplicaCount|defaultClassReplicaCount): *[\"']?)2([\"']? *(#.*)?)");
+    private static final Pattern REPLICAS =
+            Pattern.compile("( *(?:defaultReplicaCount|defaultClassReplicaCount): *[\"']?)2([\"']? *(#.*)?)");
 
     /** What there would be three of. */
     public enum What {
@@ -72,14 +74,17 @@ public record MoreCopies(What what, List<Line> lines) {
                 look(path, content.split("\n", -1), found);
             }
         });
-        return found.entrySet().stream().map(each -> new MoreCopies(each.getKey(), each.getValue())).toList();
+        return found.entrySet().stream()
+                .map(each -> new MoreCopies(each.getKey(), each.getValue()))
+                .toList();
     }
 
     /** The files that change, whole. */
     public SortedMap<String, String> changed(Map<String, String> files) {
         SortedMap<String, String> changed = new TreeMap<>();
         for (Line line : lines) {
-            String[] text = Objects.requireNonNull(changed.getOrDefault(line.path(), files.get(line.path()))).split("\n", -1);
+            String[] text = Objects.requireNonNull(changed.getOrDefault(line.path(), files.get(line.path())))
+                    .split("\n", -1);
             text[line.number() - 1] = line.after();
             changed.put(line.path(), String.join("\n", text));
         }
@@ -92,7 +97,8 @@ public record MoreCopies(What what, List<Line> lines) {
             if (at == text.length || text[at].startsWith("---")) {
                 document(text, begin, at).forEach((number, what) -> {
                     String line = text[number];
-                    found.computeIfAbsent(what, any -> new ArrayList<>()).add(new Line(path, number + 1, line, three(line)));
+                    found.computeIfAbsent(what, any -> new ArrayList<>())
+                            .add(new Line(path, number + 1, line, three(line)));
                 });
                 begin = at + 1;
             }
@@ -102,8 +108,10 @@ public record MoreCopies(What what, List<Line> lines) {
     /** The lines of one document that ask for two, by their places. */
     private static Map<Integer, What> document(String[] text, int from, int to) {
         String whole = String.join("\n", Arrays.asList(text).subList(Math.min(from, to), to));
-        boolean database = DATABASE.matcher(whole).find() && CLUSTER.matcher(whole).find();
-        boolean setting = SETTING.matcher(whole).find() && SETTING_NAME.matcher(whole).find();
+        boolean database =
+                DATABASE.matcher(whole).find() && CLUSTER.matcher(whole).find();
+        boolean setting =
+                SETTING.matcher(whole).find() && SETTING_NAME.matcher(whole).find();
         Map<Integer, What> asking = new LinkedHashMap<>();
         String section = "";
         int inner = -1;
@@ -119,9 +127,13 @@ public record MoreCopies(What what, List<Line> lines) {
             } else if (inner < 0) {
                 inner = indent;
             }
-            if (database && section.matches("spec: *(#.*)?") && indent == inner && INSTANCES.matcher(line).matches()) {
+            if (database
+                    && section.matches("spec: *(#.*)?")
+                    && indent == inner
+                    && INSTANCES.matcher(line).matches()) {
                 asking.put(at, What.POSTGRES);
-            } else if ((setting && indent == 0 && VALUE.matcher(line).matches()) || REPLICAS.matcher(line).matches()) {
+            } else if ((setting && indent == 0 && VALUE.matcher(line).matches())
+                    || REPLICAS.matcher(line).matches()) {
                 asking.put(at, What.VOLUMES);
             }
         }
@@ -132,7 +144,8 @@ public record MoreCopies(What what, List<Line> lines) {
         for (Pattern pattern : List.of(INSTANCES, VALUE, REPLICAS)) {
             Matcher matcher = pattern.matcher(line.stripTrailing());
             if (matcher.matches()) {
-                return matcher.group(1) + "3" + matcher.group(2) + line.substring(line.stripTrailing().length());
+                return matcher.group(1) + "3" + matcher.group(2)
+                        + line.substring(line.stripTrailing().length());
             }
         }
         throw new IllegalArgumentException(line);

@@ -8,10 +8,16 @@ import java.util.List;
  *
  * @param domain everything is served under it, as {@code home.example.com}; a host name, never a top-level domain
  * @param services outside Kubernetes, published by Traefik
- * @param highAvailability Argo CD's HA manifests; a cluster begins with them only when it has {@link MoreCopies#NODES} or more
+ * @param highAvailability Argo CD's HA manifests; a cluster begins with them only when it has {@link MoreCopies#NODES}
+ *     or more
  */
 public record PlatformSpec(
-        String domain, CertificateSource certificates, GitTarget git, RecoverySpec recovery, List<OutsideService> services, boolean highAvailability) {
+        String domain,
+        CertificateSource certificates,
+        GitTarget git,
+        RecoverySpec recovery,
+        List<OutsideService> services,
+        boolean highAvailability) {
     /** Reserved for homes: no registrar sells names below it (RFC 8375). */
     public static final String HOME = "home.arpa";
 

@@ -6,15 +6,20 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a person must know, as a value. Its sentences (found, required, why, what to do) are in the text bundles
- * under {@code problem.<code>.*}; {@code args} fill their named places. No argument is ever a secret.
+ * Something that a person must know, as a value. Its sentences (found, required, why, what to do) are in the text
+ * bundles under {@code problem.<code>.*}; {@code args} fill their named places. No argument is ever a secret.
  *
  * @param field the input that it belongs to, or null when it belongs to none
  * @param args what was found and what is required, by name ({@code {found}}, {@code {required}}, {@code {node}} ...)
  * @param detail the machine's own words (an exception's message, a log line), redacted; may be empty
  */
 public record Problem(
-        ProblemCode code, Severity severity, @Nullable Field field, Map<String, String> args, String detail, Retry retry) {
+        ProblemCode code,
+        Severity severity,
+        @Nullable Field field,
+        Map<String, String> args,
+        String detail,
+        Retry retry) {
 
     public Problem {
         args = java.util.Collections.unmodifiableMap(new TreeMap<>(args));

@@ -9,7 +9,8 @@ import java.util.Locale;
  */
 public enum ProblemCode {
     // The window. display; found
-    NO_DISPLAY, NO_TOOLKIT,
+    NO_DISPLAY,
+    NO_TOOLKIT,
 
     // Drafts and plan files. Each at its field.
     /** field */
@@ -19,17 +20,26 @@ public enum ProblemCode {
     /** found, suggestion */
     SUBNET_HOST_BITS,
     /** found */
-    SUBNET_SIZE, SUBNET_PUBLIC, MIRROR_UNPROTECTED,
+    SUBNET_SIZE,
+    SUBNET_PUBLIC,
+    MIRROR_UNPROTECTED,
     /** code (id of a ConflictCode), owner (whose field it is), other, addresses */
     ADDRESS_CONFLICT,
     /** found, other */
-    NODE_NAME_TWICE, NODE_HOST_TWICE,
+    NODE_NAME_TWICE,
+    NODE_HOST_TWICE,
     /** servers, tolerated, majority */
-    NO_SERVER, FEW_SERVERS, MANY_SERVERS, EVEN_SERVERS,
+    NO_SERVER,
+    FEW_SERVERS,
+    MANY_SERVERS,
+    EVEN_SERVERS,
     /** nodes */
-    HIGH_AVAILABILITY_NODES, RESTART_UNCONFIRMED, CHECKS_OPEN,
+    HIGH_AVAILABILITY_NODES,
+    RESTART_UNCONFIRMED,
+    CHECKS_OPEN,
     /** found */
-    SERVICE_NAME_TAKEN, SERVICE_ADDRESS_OURS,
+    SERVICE_NAME_TAKEN,
+    SERVICE_ADDRESS_OURS,
     /** found, allowed, suggestion, line, column */
     KEY_UNKNOWN,
     /** found, required, line, column */
@@ -41,11 +51,13 @@ public enum ProblemCode {
     /** file, found, required */
     SECRETS_FILE_EXPOSED,
     /** The keychain of this computer's system. */
-    KEYCHAIN_MISSING, KEYCHAIN_SILENT,
+    KEYCHAIN_MISSING,
+    KEYCHAIN_SILENT,
 
     // SSH. All with node or host.
     /** host, port */
-    SSH_UNREACHABLE, SSH_REFUSED,
+    SSH_UNREACHABLE,
+    SSH_REFUSED,
     /** host */
     SSH_NAME_UNKNOWN,
     /** host, port, found */
@@ -57,7 +69,10 @@ public enum ProblemCode {
     /** host, user, tried, offered */
     SSH_AUTH_FAILED,
     /** path */
-    SSH_CONFIG_UNREADABLE, SSH_KEY_UNREADABLE, SSH_PASSPHRASE_MISSING, SSH_PASSPHRASE_WRONG,
+    SSH_CONFIG_UNREADABLE,
+    SSH_KEY_UNREADABLE,
+    SSH_PASSPHRASE_MISSING,
+    SSH_PASSPHRASE_WRONG,
     /** path, found (permissions as ls shows them) */
     SSH_KEY_EXPOSED,
     SSH_AGENT_MISSING,
@@ -70,7 +85,9 @@ public enum ProblemCode {
     /** host, port, jump */
     SSH_JUMP_REFUSED,
     /** host, user */
-    SSH_CHANNEL_REFUSED, SSH_NO_SHELL, SSH_PASSWORD_MISSING,
+    SSH_CHANNEL_REFUSED,
+    SSH_NO_SHELL,
+    SSH_PASSWORD_MISSING,
     /** host */
     SSH_CONNECTION_LOST,
     /** host, command, seconds */
@@ -78,11 +95,16 @@ public enum ProblemCode {
     /** host, command, code */
     COMMAND_FAILED,
     /** host, user */
-    SUDO_PASSWORD_WRONG, SUDO_PASSWORD_MISSING, SUDO_NOT_ALLOWED, SUDO_NEEDS_TERMINAL, SUDO_MISSING,
+    SUDO_PASSWORD_WRONG,
+    SUDO_PASSWORD_MISSING,
+    SUDO_NOT_ALLOWED,
+    SUDO_NEEDS_TERMINAL,
+    SUDO_MISSING,
     /** host, path */
     UPLOAD_CORRUPT,
     /** path */
-    UPLOAD_SOURCE_UNREADABLE, UPLOAD_SOURCE_DAMAGED,
+    UPLOAD_SOURCE_UNREADABLE,
+    UPLOAD_SOURCE_DAMAGED,
     /** host, path, needed, free */
     DISK_FULL,
     /** host, command; its words in the detail */
@@ -94,45 +116,72 @@ public enum ProblemCode {
     /** node, address, found */
     NODE_ADDRESS_MISSING,
     /** node, found */
-    NODE_FOREIGN_K3S, SERVER_BEGAN_ANEW,
+    NODE_FOREIGN_K3S,
+    SERVER_BEGAN_ANEW,
     /** found: which servers are of which cluster */
     SERVERS_DIVIDED,
     /** node, found; nodes that other hands set up, which Hearth does not change */
-    ADOPTED_NODE_AWAY, ADOPTED_NODE_STAYS,
+    ADOPTED_NODE_AWAY,
+    ADOPTED_NODE_STAYS,
     /** node, found, required */
-    ADOPTED_OTHER_VERSION, ADOPT_OTHER_NAME, NODE_CHANGED, SERVERS_MOVED,
+    ADOPTED_OTHER_VERSION,
+    ADOPT_OTHER_NAME,
+    NODE_CHANGED,
+    SERVERS_MOVED,
     /** host, found */
     ADOPT_NO_SERVER,
     /** node, address (its own, where the API is) */
-    ADOPT_NO_VIP, API_AT_NODE, API_NODE_SILENT, DRILL_NO_VIP,
+    ADOPT_NO_VIP,
+    API_AT_NODE,
+    API_NODE_SILENT,
+    DRILL_NO_VIP,
     /** node */
     ADOPT_NO_ETCD,
     /** path */
     FILE_EXISTS,
     /** nodes */
-    EXPORT_ADOPTED, EXPORT_MENDS, ADOPTED_UNSAID,
+    EXPORT_ADOPTED,
+    EXPORT_MENDS,
+    ADOPTED_UNSAID,
     /** file, found */
     ADOPT_KUBECONFIG,
     /** node, path */
     NODE_FILE_FOREIGN,
-    K3S_NO_MEMORY_CGROUP, K3S_NO_KMSG, K3S_CLOCK_WRONG, K3S_SAN_MISSING,
-    K3S_TOKEN_OF_OTHER_CLUSTER, K3S_NODE_NAME_TAKEN, K3S_NODE_PASSWORD_REJECTED,
-    K3S_FLAGS_DIFFER, K3S_TOKEN_CHANGED, K3S_MEMBER_REMOVED, K3S_NOT_MEMBER,
-    K3S_PORT_TAKEN, K3S_DISK_FULL, K3S_FILE_SYSTEM,
+    K3S_NO_MEMORY_CGROUP,
+    K3S_NO_KMSG,
+    K3S_CLOCK_WRONG,
+    K3S_SAN_MISSING,
+    K3S_TOKEN_OF_OTHER_CLUSTER,
+    K3S_NODE_NAME_TAKEN,
+    K3S_NODE_PASSWORD_REJECTED,
+    K3S_FLAGS_DIFFER,
+    K3S_TOKEN_CHANGED,
+    K3S_MEMBER_REMOVED,
+    K3S_NOT_MEMBER,
+    K3S_PORT_TAKEN,
+    K3S_DISK_FULL,
+    K3S_FILE_SYSTEM,
     /** node, place (file and line, or unit), found: somebody's setting that contradicts the plan's */
     K3S_SETTING_FOREIGN,
-    /** place (file, and the node that it is on), until: what k3s signed for itself has ended, and the cluster refuses whoever shows it */
+    /**
+     * place (file, and the node that it is on), until: what k3s signed for itself has ended, and the cluster refuses
+     * whoever shows it
+     */
     K3S_CERTIFICATE_ENDED,
     /** node, others (members that are away), members, majority */
     RESTART_LOSES_QUORUM,
     /** nodes: the planned servers, none of which has a cluster; those that are missing, with up, servers, majority */
-    CLUSTER_NOT_BEGUN, QUORUM_LOST,
+    CLUSTER_NOT_BEGUN,
+    QUORUM_LOST,
     /** name, found (some that there are); nodes (servers that could not be looked at) */
-    SNAPSHOT_NOT_FOUND, SNAPSHOT_SERVERS_AWAY,
+    SNAPSHOT_NOT_FOUND,
+    SNAPSHOT_SERVERS_AWAY,
     /** node, name (of the snapshot) */
-    SNAPSHOT_REFUSED, RESTORE_UNFINISHED,
+    SNAPSHOT_REFUSED,
+    RESTORE_UNFINISHED,
     /** node, found, required: versions of k3s */
-    K3S_OTHER_MINOR, K3S_DOWNGRADE,
+    K3S_OTHER_MINOR,
+    K3S_DOWNGRADE,
     /** vip, mac */
     VIP_TAKEN,
     /** address, mac */
@@ -142,23 +191,81 @@ public enum ProblemCode {
     /** vip, found */
     VIP_OTHER_CERTIFICATE,
     /** object */
-    OBJECT_FOREIGN, AUTHORITY_ABSENT,
+    OBJECT_FOREIGN,
+    AUTHORITY_ABSENT,
 
     // Preflight. All with node, found, required.
-    PREFLIGHT_ADDRESS, PREFLIGHT_ADDRESS_DYNAMIC, PREFLIGHT_ADDRESS_IN_DHCP, PREFLIGHT_ADDRESS_TWICE,
-    PREFLIGHT_APPARMOR, PREFLIGHT_ARCH, PREFLIGHT_CGROUP, PREFLIGHT_CLOCK, PREFLIGHT_CLUSTER_NETWORK,
-    PREFLIGHT_CONTAINER, PREFLIGHT_CPU, PREFLIGHT_DESKTOP_CLOCK, PREFLIGHT_DESKTOP_WAY, PREFLIGHT_DISK, PREFLIGHT_DISK_MEDIA, PREFLIGHT_DISK_SLOW,
-    PREFLIGHT_DNS_LOOPBACK, PREFLIGHT_DNS_WILDCARD, PREFLIGHT_DOCKER, PREFLIGHT_FILE_SYSTEM, PREFLIGHT_FIREWALL,
-    PREFLIGHT_FIREWALL_BY_HAND, PREFLIGHT_FOREIGN_K3S, PREFLIGHT_HOSTNAME_SHAPE, PREFLIGHT_HOSTNAME_TWICE,
-    PREFLIGHT_INIT, PREFLIGHT_INODES, PREFLIGHT_INTERFACE, PREFLIGHT_IPTABLES, PREFLIGHT_IPTABLES_MIX,
-    PREFLIGHT_KERNEL_OLD, PREFLIGHT_KERNEL_OPTIONS, PREFLIGHT_LAN_TWICE, PREFLIGHT_LEASE_OUTSIDE, PREFLIGHT_LID, PREFLIGHT_LINK_SLOW,
-    PREFLIGHT_MACHINE_ID_TWICE, PREFLIGHT_MAC_TWICE, PREFLIGHT_MANY_ROUTES, PREFLIGHT_MEMORY, PREFLIGHT_MESH,
-    PREFLIGHT_MESH_PORTS, PREFLIGHT_MODULES, PREFLIGHT_MTU, PREFLIGHT_MTU_PATH, PREFLIGHT_NM_CLOUD,
-    PREFLIGHT_NM_MANAGES, PREFLIGHT_NOT_LINUX, PREFLIGHT_NO_DNS, PREFLIGHT_NO_ROUTE, PREFLIGHT_OLD_NETWORK,
-    PREFLIGHT_OLD_NODE_PASSWORD, PREFLIGHT_OLD_VIP, PREFLIGHT_OS_UNKNOWN, PREFLIGHT_OTHER_INTERFACES,
-    PREFLIGHT_OTHER_KUBERNETES, PREFLIGHT_OUTSIDE, PREFLIGHT_PACKAGES_BUSY, PREFLIGHT_POOL_TAKEN, PREFLIGHT_PORTS,
-    PREFLIGHT_PRODUCT_TWICE, PREFLIGHT_PROXY, PREFLIGHT_READ_ONLY, PREFLIGHT_REBOOT, PREFLIGHT_SELINUX,
-    PREFLIGHT_SUBNET, PREFLIGHT_SUDO_PATH, PREFLIGHT_SWAP, PREFLIGHT_SYSCTL, PREFLIGHT_TIME_SYNC, PREFLIGHT_VIP_TAKEN,
+    PREFLIGHT_ADDRESS,
+    PREFLIGHT_ADDRESS_DYNAMIC,
+    PREFLIGHT_ADDRESS_IN_DHCP,
+    PREFLIGHT_ADDRESS_TWICE,
+    PREFLIGHT_APPARMOR,
+    PREFLIGHT_ARCH,
+    PREFLIGHT_CGROUP,
+    PREFLIGHT_CLOCK,
+    PREFLIGHT_CLUSTER_NETWORK,
+    PREFLIGHT_CONTAINER,
+    PREFLIGHT_CPU,
+    PREFLIGHT_DESKTOP_CLOCK,
+    PREFLIGHT_DESKTOP_WAY,
+    PREFLIGHT_DISK,
+    PREFLIGHT_DISK_MEDIA,
+    PREFLIGHT_DISK_SLOW,
+    PREFLIGHT_DNS_LOOPBACK,
+    PREFLIGHT_DNS_WILDCARD,
+    PREFLIGHT_DOCKER,
+    PREFLIGHT_FILE_SYSTEM,
+    PREFLIGHT_FIREWALL,
+    PREFLIGHT_FIREWALL_BY_HAND,
+    PREFLIGHT_FOREIGN_K3S,
+    PREFLIGHT_HOSTNAME_SHAPE,
+    PREFLIGHT_HOSTNAME_TWICE,
+    PREFLIGHT_INIT,
+    PREFLIGHT_INODES,
+    PREFLIGHT_INTERFACE,
+    PREFLIGHT_IPTABLES,
+    PREFLIGHT_IPTABLES_MIX,
+    PREFLIGHT_KERNEL_OLD,
+    PREFLIGHT_KERNEL_OPTIONS,
+    PREFLIGHT_LAN_TWICE,
+    PREFLIGHT_LEASE_OUTSIDE,
+    PREFLIGHT_LID,
+    PREFLIGHT_LINK_SLOW,
+    PREFLIGHT_MACHINE_ID_TWICE,
+    PREFLIGHT_MAC_TWICE,
+    PREFLIGHT_MANY_ROUTES,
+    PREFLIGHT_MEMORY,
+    PREFLIGHT_MESH,
+    PREFLIGHT_MESH_PORTS,
+    PREFLIGHT_MODULES,
+    PREFLIGHT_MTU,
+    PREFLIGHT_MTU_PATH,
+    PREFLIGHT_NM_CLOUD,
+    PREFLIGHT_NM_MANAGES,
+    PREFLIGHT_NOT_LINUX,
+    PREFLIGHT_NO_DNS,
+    PREFLIGHT_NO_ROUTE,
+    PREFLIGHT_OLD_NETWORK,
+    PREFLIGHT_OLD_NODE_PASSWORD,
+    PREFLIGHT_OLD_VIP,
+    PREFLIGHT_OS_UNKNOWN,
+    PREFLIGHT_OTHER_INTERFACES,
+    PREFLIGHT_OTHER_KUBERNETES,
+    PREFLIGHT_OUTSIDE,
+    PREFLIGHT_PACKAGES_BUSY,
+    PREFLIGHT_POOL_TAKEN,
+    PREFLIGHT_PORTS,
+    PREFLIGHT_PRODUCT_TWICE,
+    PREFLIGHT_PROXY,
+    PREFLIGHT_READ_ONLY,
+    PREFLIGHT_REBOOT,
+    PREFLIGHT_SELINUX,
+    PREFLIGHT_SUBNET,
+    PREFLIGHT_SUDO_PATH,
+    PREFLIGHT_SWAP,
+    PREFLIGHT_SYSCTL,
+    PREFLIGHT_TIME_SYNC,
+    PREFLIGHT_VIP_TAKEN,
     PREFLIGHT_WIFI,
 
     // Downloads.
@@ -179,15 +286,21 @@ public enum ProblemCode {
 
     // The Kubernetes API.
     /** address */
-    API_UNREACHABLE, API_CERTIFICATE, API_CERTIFICATE_TIME,
+    API_UNREACHABLE,
+    API_CERTIFICATE,
+    API_CERTIFICATE_TIME,
     /** address, object */
-    API_FORBIDDEN, API_REJECTED,
+    API_FORBIDDEN,
+    API_REJECTED,
     /** object, owner */
     API_CONFLICT,
     /** address, object; the server's words in the detail */
     WEBHOOK_SILENT,
     /** image, node; containerd's words in the detail */
-    IMAGE_RATE_LIMITED, IMAGE_MISSING, IMAGE_UNREACHABLE, IMAGE_FAILED,
+    IMAGE_RATE_LIMITED,
+    IMAGE_MISSING,
+    IMAGE_UNREACHABLE,
+    IMAGE_FAILED,
     /** pod, namespace, name, container, reason, restarts */
     POD_CRASHES,
     /** node, pressure (as the kubelet calls it) */
@@ -219,7 +332,8 @@ public enum ProblemCode {
     /** provider, seconds */
     DNS_THROTTLED,
     /** server */
-    DNS_UNREACHABLE, DNS_TLS,
+    DNS_UNREACHABLE,
+    DNS_TLS,
     /** provider, name */
     DNS_REJECTED,
     /** provider, domain, zones, page */
@@ -249,7 +363,9 @@ public enum ProblemCode {
     /** server, email */
     ACME_EMAIL,
     /** server */
-    ACME_ACCOUNT, ACME_TLS, ACME_UNREACHABLE,
+    ACME_ACCOUNT,
+    ACME_TLS,
+    ACME_UNREACHABLE,
     /** server, object; the server's words in the detail */
     ACME_REFUSED,
     /** object, key */
@@ -298,7 +414,8 @@ public enum ProblemCode {
 
     // What Hearth keeps.
     /** path */
-    STORE_UNWRITABLE, STORE_MISSING,
+    STORE_UNWRITABLE,
+    STORE_MISSING,
     /** path; the place in the detail */
     PREFERENCES_UNREADABLE,
     /** path, kept */
@@ -308,11 +425,13 @@ public enum ProblemCode {
     /** found, kept (the name that it is kept under meanwhile) */
     STORE_NAME_TAKEN,
     /** found; STORE_CHANGED: a terminal or another window has changed its plan, too */
-    CLUSTER_ALREADY_HERE, STORE_CHANGED,
+    CLUSTER_ALREADY_HERE,
+    STORE_CHANGED,
     /** found, kept (the name that it has) */
     CLUSTER_NAME_FIXED,
     /** host, owner, since (ISO 8601), seconds (since it was heard of), path: another Hearth changes this cluster */
-    CLUSTER_BUSY, CLUSTER_LOCK_STALE,
+    CLUSTER_BUSY,
+    CLUSTER_LOCK_STALE,
     /** host */
     CLUSTER_TAKEN_OVER,
     /** node, host, path (of the kubeconfig that is kept) */
@@ -332,7 +451,15 @@ public enum ProblemCode {
     /** path, name (of the secret) */
     KIT_PASSPHRASE_MISSING,
     /** path */
-    SEALING_KEY_LOST, KIT_MISSING, KIT_OF_OTHER_CLUSTER, KIT_PASSPHRASE_WRONG, KIT_UNREADABLE, KIT_DAMAGED, KIT_UNWRITABLE, KIT_FILE_MISSING, KIT_WITHOUT_PLAN,
+    SEALING_KEY_LOST,
+    KIT_MISSING,
+    KIT_OF_OTHER_CLUSTER,
+    KIT_PASSPHRASE_WRONG,
+    KIT_UNREADABLE,
+    KIT_DAMAGED,
+    KIT_UNWRITABLE,
+    KIT_FILE_MISSING,
+    KIT_WITHOUT_PLAN,
     /** found (the kit's path) */
     KIT_KEPT_NOWHERE,
     /** path, found: what the kit lacks or has otherwise */
@@ -340,7 +467,8 @@ public enum ProblemCode {
 
     // Nodes that leave, and drills.
     /** found, nodes */
-    NODE_NOT_IN_PLAN, NODES_OUTSIDE_PLAN,
+    NODE_NOT_IN_PLAN,
+    NODES_OUTSIDE_PLAN,
     /** found (what was typed), required */
     CONFIRMATION_MISSING,
     /** found (what is wrong with what was typed) */
@@ -352,7 +480,8 @@ public enum ProblemCode {
     /** node, before, after (how many servers may fail) */
     REMOVAL_WORSENS_QUORUM,
     /** node, volumes (their paths in the detail): on a disk that is wiped, or that cannot be reached */
-    REMOVAL_DELETES_VOLUMES, REMOVAL_LOSES_VOLUMES,
+    REMOVAL_DELETES_VOLUMES,
+    REMOVAL_LOSES_VOLUMES,
     /** node, host: its Node is Ready, and no SSH */
     LEAVING_NODE_UNREACHED,
     /** nodes: none of these servers runs the cluster and can be reached */
@@ -366,21 +495,32 @@ public enum ProblemCode {
     /** vip, seconds */
     DRILL_VIP_SILENT,
     /** vip, node; found */
-    DRILL_NOT_MOVED, DRILL_NOT_WHOLE,
+    DRILL_NOT_MOVED,
+    DRILL_NOT_WHOLE,
     /** found (changes), nodes */
     OTHERS_WOULD_CHANGE,
     /** rules (how many), nodes, node (that comes) */
     OTHERS_LET_IN,
     /** node, found, required: what keeps a new node from joining */
-    ADD_VIP_UNREACHED, ADD_SAN_MISSING, ADD_NOT_HEALTHY, ADD_NODE_TAKEN, ADD_VERSION_SKEW, ADD_FLAGS_DIFFER,
+    ADD_VIP_UNREACHED,
+    ADD_SAN_MISSING,
+    ADD_NOT_HEALTHY,
+    ADD_NODE_TAKEN,
+    ADD_VERSION_SKEW,
+    ADD_FLAGS_DIFFER,
     /** node, found (its conditions): the API does not call it Ready any more */
     NODE_AWAY,
 
     // What Hearth puts right.
     /** node, found */
-    MEND_VIP_CONFIGURED, MEND_K3S_RUNS, MEND_NO_BOOT_FILE, MEND_WITHOUT_EFFECT, MEND_NOT_BACK,
+    MEND_VIP_CONFIGURED,
+    MEND_K3S_RUNS,
+    MEND_NO_BOOT_FILE,
+    MEND_WITHOUT_EFFECT,
+    MEND_NOT_BACK,
     /** node */
-    MEND_NO_TIME_SERVICE, MEND_TIME_UNSYNCED,
+    MEND_NO_TIME_SERVICE,
+    MEND_TIME_UNSYNCED,
 
     // Runs.
     /** step, polled, answer, limit */

@@ -13,7 +13,10 @@ public final class ProblemException extends Exception {
     }
 
     public ProblemException(Problem problem, @Nullable Throwable cause) {
-        super(problem.code().id() + " " + problem.args() + (problem.detail().isEmpty() ? "" : ": " + problem.detail()), cause);
+        super(
+                problem.code().id() + " " + problem.args()
+                        + (problem.detail().isEmpty() ? "" : ": " + problem.detail()),
+                cause);
         this.problem = problem;
     }
 

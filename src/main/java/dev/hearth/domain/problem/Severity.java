@@ -3,7 +3,9 @@ package dev.hearth.domain.problem;
 
 import java.util.Locale;
 
-/** How much a problem weighs. Only {@link #BLOCKING} stops; {@link #SHOULD_FIX} may be accepted, and that is recorded. */
+/**
+ * How much a problem weighs. Only {@link #BLOCKING} stops; {@link #SHOULD_FIX} may be accepted, and that is recorded.
+ */
 public enum Severity {
     BLOCKING,
     SHOULD_FIX,

@@ -12,6 +12,10 @@ public final class Span {
         if (span.toDays() > 1) {
             return span.toDays() + " d";
         }
-        return span.toMinutes() < 1 ? span.toSeconds() + " s" : span.toHours() < 1 ? span.toMinutes() + " min" : span.toHours() + " h " + span.toMinutesPart() + " min";
+        return span.toMinutes() < 1
+                ? span.toSeconds() + " s"
+                : span.toHours() < 1
+                        ? span.toMinutes() + " min"
+                        : span.toHours() + " h " + span.toMinutesPart() + " min";
     }
 }

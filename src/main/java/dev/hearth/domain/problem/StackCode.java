@@ -10,12 +10,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A short code of where something went wrong, that people can put in a report and search for: {@code 7QK2-M0ZD}. It is made of
- * exception types and methods, not of messages, line numbers or generated names, so that it holds from build to build.
+ * A short code of where something went wrong, that people can put in a report and search for: {@code 7QK2-M0ZD}. It is
+ * made of exception types and methods, not of messages, line numbers or generated names, so that it holds from build to
+ * build.
  */
 public final class StackCode {
     /** Crockford's base 32: no letter looks like a digit. */
     private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+
     private static final int FRAMES = 12;
 
     private StackCode() {}
@@ -27,7 +29,10 @@ public final class StackCode {
             stack.append(cause.getClass().getName()).append('\n');
             StackTraceElement[] frames = cause.getStackTrace();
             for (int i = 0; i < Math.min(FRAMES, frames.length); i++) {
-                stack.append(frames[i].getClassName()).append('.').append(frames[i].getMethodName()).append('\n');
+                stack.append(frames[i].getClassName())
+                        .append('.')
+                        .append(frames[i].getMethodName())
+                        .append('\n');
             }
         }
         return code(digest(stack.toString().replaceAll("\\$\\d+|\\$\\$Lambda.*?(?=\\.)|0x[0-9a-f]+", "")));

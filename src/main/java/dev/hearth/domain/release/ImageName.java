@@ -23,7 +23,8 @@ public record ImageName(String registry, String path, String reference) {
         int tag = named.indexOf(':');
         String path = tag < 0 ? named : named.substring(0, tag);
         String reference = digest >= 0 ? rest.substring(digest + 1) : tag < 0 ? "latest" : named.substring(tag + 1);
-        return new ImageName(registry, registry.equals(HUB) && !path.contains("/") ? "library/" + path : path, reference);
+        return new ImageName(
+                registry, registry.equals(HUB) && !path.contains("/") ? "library/" + path : path, reference);
     }
 
     public boolean sameRepository(ImageName other) {

@@ -53,7 +53,10 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> others) 
     }
 
     private static long[] numbers(String version) {
-        return NUMBER.matcher(version).results().mapToLong(digits -> Long.parseLong(digits.group())).toArray();
+        return NUMBER.matcher(version)
+                .results()
+                .mapToLong(digits -> Long.parseLong(digits.group()))
+                .toArray();
     }
 
     /**
@@ -64,11 +67,12 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> others) 
     public List<Download> manifests(boolean highAvailability) {
         String other = highAvailability ? "manifest" : "ha";
         List<Download> all = new ArrayList<>();
-        new TreeMap<>(others).forEach((component, release) -> new TreeMap<>(release.files()).forEach((key, file) -> {
-            if (!(component.equals("argo-cd") && key.equals(other))) {
-                all.add(file);
-            }
-        }));
+        new TreeMap<>(others)
+                .forEach((component, release) -> new TreeMap<>(release.files()).forEach((key, file) -> {
+                    if (!(component.equals("argo-cd") && key.equals(other))) {
+                        all.add(file);
+                    }
+                }));
         return List.copyOf(all);
     }
 
@@ -91,8 +95,11 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> others) 
             if (other.equals(version)) {
                 return Optional.of(this);
             }
-            boolean named = K3sVersion.parse(other).isPresent() && binary.values().stream().allMatch(file -> file.names(version));
-            return named ? Optional.of(new K3s(other, installer, moved(binary, other), moved(images, other))) : Optional.empty();
+            boolean named = K3sVersion.parse(other).isPresent()
+                    && binary.values().stream().allMatch(file -> file.names(version));
+            return named
+                    ? Optional.of(new K3s(other, installer, moved(binary, other), moved(images, other)))
+                    : Optional.empty();
         }
 
         /** What a machine gets that joins others with that version: no other minor, as far as theirs can be had. */
@@ -101,7 +108,9 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> others) 
         }
 
         private Map<Arch, Download> moved(Map<Arch, Download> files, String other) {
-            return files.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, file -> file.getValue().moved(version, other)));
+            return files.entrySet().stream()
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey, file -> file.getValue().moved(version, other)));
         }
     }
 

@@ -23,19 +23,27 @@ public record Upgrade(Releases own, Releases newest, boolean platform) {
     }
 
     /**
-     * Where it leads from what runs. Nodes that cannot go to the newest (it is of another minor, or older than theirs) hold nothing else up: they
-     * stay with the cluster's own. Alone, the newest is named all the same, and refused.
+     * Where it leads from what runs. Nodes that cannot go to the newest (it is of another minor, or older than theirs)
+     * hold nothing else up: they stay with the cluster's own. Alone, the newest is named all the same, and refused.
      *
      * @param running versions of k3s
      */
     public Releases.K3s k3s(Collection<String> running) {
-        Optional<Releases.K3s> last = running.stream().flatMap(text -> K3sVersion.parse(text).stream()).max(Comparator.naturalOrder())
+        Optional<Releases.K3s> last = running.stream()
+                .flatMap(text -> K3sVersion.parse(text).stream())
+                .max(Comparator.naturalOrder())
                 .flatMap(version -> newest.k3s().at(version.toString()));
-        Stream<Releases.K3s> ways = components().isEmpty() ? Stream.empty() : Stream.concat(Stream.of(newest.k3s(), own.k3s()), last.stream());
-        return ways.filter(way -> K3sVersion.leads(running, way.version())).findFirst().orElse(newest.k3s());
+        Stream<Releases.K3s> ways = components().isEmpty()
+                ? Stream.empty()
+                : Stream.concat(Stream.of(newest.k3s(), own.k3s()), last.stream());
+        return ways.filter(way -> K3sVersion.leads(running, way.version()))
+                .findFirst()
+                .orElse(newest.k3s());
     }
 
-    /** All that it brings there, with its version; empty where it would be refused, and where nobody knows what runs. */
+    /**
+     * All that it brings there, with its version; empty where it would be refused, and where nobody knows what runs.
+     */
     public SortedMap<String, String> from(Collection<String> running) {
         String k3s = k3s(running).version();
         SortedMap<String, String> brought = components();

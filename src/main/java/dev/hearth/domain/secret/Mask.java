@@ -8,7 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Takes secrets out of a text that people keep or hand on: as they are, as base64, and each longer line of one that has several. */
+/**
+ * Takes secrets out of a text that people keep or hand on: as they are, as base64, and each longer line of one that has
+ * several.
+ */
 public final class Mask {
     private static final String MASK = "***";
     /** Shorter lines are in every key file, as an empty one is. */
@@ -18,8 +21,12 @@ public final class Mask {
 
     public static String over(String text, Collection<Secret> secrets) {
         // The longest first: what is a part of another must not leave the rest of it.
-        List<String> values = secrets.stream().flatMap(Mask::forms).filter(value -> !value.isBlank()).distinct()
-                .sorted(Comparator.comparingInt(String::length).reversed()).toList();
+        List<String> values = secrets.stream()
+                .flatMap(Mask::forms)
+                .filter(value -> !value.isBlank())
+                .distinct()
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .toList();
         String masked = text;
         for (String value : values) {
             masked = masked.replace(value, MASK);
@@ -34,7 +41,14 @@ public final class Mask {
 
     private static Stream<String> forms(Secret secret) {
         String value = secret.revealText();
-        Stream<String> lines = value.lines().count() > 1 ? value.lines().map(String::strip).filter(line -> line.length() >= LINE) : Stream.of();
-        return Stream.concat(Stream.of(value, value.strip(), Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))), lines);
+        Stream<String> lines = value.lines().count() > 1
+                ? value.lines().map(String::strip).filter(line -> line.length() >= LINE)
+                : Stream.of();
+        return Stream.concat(
+                Stream.of(
+                        value,
+                        value.strip(),
+                        Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))),
+                lines);
     }
 }

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Machines that somebody pasted, a line each: {@code user@host:port}, user and port as wanted, {@code ssh://} or {@code ssh} before it and
- * {@code -p port} as in a command.
+ * Machines that somebody pasted, a line each: {@code user@host:port}, user and port as wanted, {@code ssh://} or
+ * {@code ssh} before it and {@code -p port} as in a command.
  *
  * @param unread lines that are none
  */
@@ -36,7 +36,8 @@ public record HostLines(List<SshHost> hosts, List<Unread> unread) {
             int number = at + 1;
             String line = lines.get(at);
             if (!line.isEmpty() && !line.startsWith("#")) {
-                host(line.replaceFirst("\\s+#.*$", "")).ifPresentOrElse(hosts::add, () -> unread.add(new Unread(number, line)));
+                host(line.replaceFirst("\\s+#.*$", ""))
+                        .ifPresentOrElse(hosts::add, () -> unread.add(new Unread(number, line)));
             }
         }
         return new HostLines(hosts, unread);
@@ -47,14 +48,17 @@ public record HostLines(List<SshHost> hosts, List<Unread> unread) {
         if (!match.matches()) {
             return Optional.empty();
         }
-        String port = Optional.ofNullable(match.group("port")).or(() -> Optional.ofNullable(match.group("before")))
-                .or(() -> Optional.ofNullable(match.group("after"))).orElse("");
+        String port = Optional.ofNullable(match.group("port"))
+                .or(() -> Optional.ofNullable(match.group("before")))
+                .or(() -> Optional.ofNullable(match.group("after")))
+                .orElse("");
         String host = match.group("host");
         // 192.168.1.300 is neither an address nor anybody's name.
         boolean nobody = host.matches("[0-9.]+") && Ipv4.parse(host).isEmpty();
         if (nobody || (!port.isEmpty() && (Integer.parseInt(port) < 1 || Integer.parseInt(port) > LARGEST_PORT))) {
             return Optional.empty();
         }
-        return Optional.of(new SshHost("", host, Optional.ofNullable(match.group("user")).orElse(""), port, "", "", false));
+        return Optional.of(
+                new SshHost("", host, Optional.ofNullable(match.group("user")).orElse(""), port, "", "", false));
     }
 }

@@ -26,7 +26,10 @@ record SshBlock(List<Condition> conditions) {
 
     /** Whether all criteria can be judged without running ssh, unlike exec, user or canonical. */
     static boolean judged(List<String> words) {
-        return IntStream.range(0, words.size()).filter(at -> at % 2 == 0).mapToObj(words::get).map(word -> word.toLowerCase(Locale.ROOT).replaceFirst("^!", ""))
+        return IntStream.range(0, words.size())
+                .filter(at -> at % 2 == 0)
+                .mapToObj(words::get)
+                .map(word -> word.toLowerCase(Locale.ROOT).replaceFirst("^!", ""))
                 .allMatch(List.of("all", "host", "originalhost")::contains);
     }
 
@@ -42,11 +45,12 @@ record SshBlock(List<Condition> conditions) {
                 continue;
             }
             List<String> patterns = rest.hasNext() ? List.of(rest.next().split(",")) : List.of();
-            all.add(switch (criterion) {
-                case "host" -> (alias, host) -> not != matches(patterns, host);
-                case "originalhost" -> (alias, host) -> not != matches(patterns, alias);
-                default -> (alias, host) -> false;
-            });
+            all.add(
+                    switch (criterion) {
+                        case "host" -> (alias, host) -> not != matches(patterns, host);
+                        case "originalhost" -> (alias, host) -> not != matches(patterns, alias);
+                        default -> (alias, host) -> false;
+                    });
         }
         return new SshBlock(List.copyOf(all));
     }
@@ -58,17 +62,20 @@ record SshBlock(List<Condition> conditions) {
 
     /** PATTERNS: a negated one that matches ends it, whatever else does. */
     private static boolean matches(List<String> patterns, String name) {
-        boolean refused = patterns.stream().anyMatch(pattern -> pattern.startsWith("!") && like(pattern.substring(1), name));
+        boolean refused =
+                patterns.stream().anyMatch(pattern -> pattern.startsWith("!") && like(pattern.substring(1), name));
         return !refused && patterns.stream().anyMatch(pattern -> !pattern.startsWith("!") && like(pattern, name));
     }
 
     private static boolean like(String pattern, String name) {
         StringBuilder regex = new StringBuilder();
-        pattern.chars().forEach(letter -> regex.append(switch (letter) {
-            case '*' -> ".*";
-            case '?' -> ".";
-            default -> Pattern.quote(Character.toString(letter));
-        }));
+        pattern.chars()
+                .forEach(letter -> regex.append(
+                        switch (letter) {
+                            case '*' -> ".*";
+                            case '?' -> ".";
+                            default -> Pattern.quote(Character.toString(letter));
+                        }));
         return name.matches(regex.toString());
     }
 }

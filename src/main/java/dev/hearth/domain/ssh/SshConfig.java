@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * OpenSSH's client configuration, as far as it tells how machines are reached (ssh_config(5)): Host with patterns, Match with all, host and
- * originalhost, Include, HostName, User, Port, IdentityFile, IdentityAgent, ProxyJump, ProxyCommand. For each of them the first value counts.
+ * OpenSSH's client configuration, as far as it tells how machines are reached (ssh_config(5)): Host with patterns,
+ * Match with all, host and originalhost, Include, HostName, User, Port, IdentityFile, IdentityAgent, ProxyJump,
+ * ProxyCommand. For each of them the first value counts.
  */
 public final class SshConfig {
     /** As deep as OpenSSH goes (readconf.c, READCONF_MAX_DEPTH). */
@@ -35,8 +36,8 @@ public final class SshConfig {
         }
 
         /**
-         * @param token {@code u} for the user's name here, {@code i} for their number, {@code l} for the name of this computer; empty where it has
-         * none
+         * @param token {@code u} for the user's name here, {@code i} for their number, {@code l} for the name of this
+         *     computer; empty where it has none
          */
         default Optional<String> local(char token) {
             return Optional.empty();
@@ -68,7 +69,10 @@ public final class SshConfig {
         return List.copyOf(unjudged);
     }
 
-    /** Whether files include one another so deep that OpenSSH gives up; so does this, and what was read by then is not all. */
+    /**
+     * Whether files include one another so deep that OpenSSH gives up; so does this, and what was read by then is not
+     * all.
+     */
     public boolean endless() {
         return endless;
     }
@@ -76,31 +80,60 @@ public final class SshConfig {
     /** The socket of the agent that holds for every machine; empty where none is said, which is the environment's. */
     public Optional<String> agent() {
         SshTokens tokens = new SshTokens(bare(""), "", computer);
-        return first("", "", "identityagent").filter(text -> !text.equalsIgnoreCase("none") && !text.equals("SSH_AUTH_SOCK"))
+        return first("", "", "identityagent")
+                .filter(text -> !text.equalsIgnoreCase("none") && !text.equals("SSH_AUTH_SOCK"))
                 .flatMap(text -> text.matches("\\$\\w+") ? computer.variable(text.substring(1)) : tokens.path(text));
     }
 
     /** How that name is reached. */
     SshHost host(String alias) {
         SshHost bare = bare(alias);
-        SshTokens tokens = new SshTokens(bare, first(alias, bare.host(), "hostkeyalias").orElse(""), computer);
-        Optional<String> jump = first(alias, bare.host(), "proxyjump").filter(text -> !text.equalsIgnoreCase("none")).map(tokens::jump);
+        SshTokens tokens =
+                new SshTokens(bare, first(alias, bare.host(), "hostkeyalias").orElse(""), computer);
+        Optional<String> jump = first(alias, bare.host(), "proxyjump")
+                .filter(text -> !text.equalsIgnoreCase("none"))
+                .map(tokens::jump);
         // ProxyJump and ProxyCommand: the one that comes first counts, as in OpenSSH.
-        boolean command = jump.isEmpty() && first(alias, bare.host(), "proxycommand").filter(text -> !text.equalsIgnoreCase("none")).isPresent();
-        return new SshHost(alias, bare.host(), bare.user(), bare.port(), key(alias, bare.host(), tokens), jump.map(this::jump).orElse(""), command);
+        boolean command = jump.isEmpty()
+                && first(alias, bare.host(), "proxycommand")
+                        .filter(text -> !text.equalsIgnoreCase("none"))
+                        .isPresent();
+        return new SshHost(
+                alias,
+                bare.host(),
+                bare.user(),
+                bare.port(),
+                key(alias, bare.host(), tokens),
+                jump.map(this::jump).orElse(""),
+                command);
     }
 
     /** Without what it takes to get there. */
     private SshHost bare(String alias) {
-        String host = first(alias, alias, "hostname").map(name -> SshTokens.hostName(name, alias)).orElse(alias);
-        return new SshHost(alias, host, first(alias, host, "user").orElse(""), first(alias, host, "port").orElse(""), "", "", false);
+        String host = first(alias, alias, "hostname")
+                .map(name -> SshTokens.hostName(name, alias))
+                .orElse(alias);
+        return new SshHost(
+                alias,
+                host,
+                first(alias, host, "user").orElse(""),
+                first(alias, host, "port").orElse(""),
+                "",
+                "",
+                false);
     }
 
     /** OpenSSH tries all of them; here it is the first that there is. */
     private String key(String alias, String host, SshTokens tokens) {
-        List<String> paths = values(alias, host, "identityfile").filter(path -> !path.equalsIgnoreCase("none"))
-                .flatMap(path -> tokens.path(path).stream()).toList();
-        return paths.stream().filter(computer::there).findFirst().or(() -> paths.stream().findFirst()).orElse("");
+        List<String> paths = values(alias, host, "identityfile")
+                .filter(path -> !path.equalsIgnoreCase("none"))
+                .flatMap(path -> tokens.path(path).stream())
+                .toList();
+        return paths.stream()
+                .filter(computer::there)
+                .findFirst()
+                .or(() -> paths.stream().findFirst())
+                .orElse("");
     }
 
     /** A jump host may be an alias itself. Of several, the text stays as it is. */
@@ -115,8 +148,15 @@ public final class SshConfig {
             return plain;
         }
         SshHost known = bare(written.host());
-        return new SshHost("", known.host(), written.user().isEmpty() ? known.user() : written.user(), written.port().isEmpty() ? known.port()
-                : written.port(), "", "", false).destination();
+        return new SshHost(
+                        "",
+                        known.host(),
+                        written.user().isEmpty() ? known.user() : written.user(),
+                        written.port().isEmpty() ? known.port() : written.port(),
+                        "",
+                        "",
+                        false)
+                .destination();
     }
 
     private Optional<String> first(String alias, String host, String keyword) {
@@ -124,7 +164,9 @@ public final class SshConfig {
     }
 
     private Stream<String> values(String alias, String host, String keyword) {
-        return settings.stream().filter(setting -> setting.keyword().equals(keyword) && setting.under().stream().allMatch(block -> block.holds(alias, host)))
+        return settings.stream()
+                .filter(setting -> setting.keyword().equals(keyword)
+                        && setting.under().stream().allMatch(block -> block.holds(alias, host)))
                 .map(Setting::value);
     }
 

@@ -11,8 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What stands for something else in values, as ssh_config(5) has it under TOKENS and ENVIRONMENT VARIABLES; compared with {@code ssh -v} of OpenSSH
- * 9.2. What a keyword does not accept stays as it is, where ssh refuses the whole configuration.
+ * What stands for something else in values, as ssh_config(5) has it under TOKENS and ENVIRONMENT VARIABLES; compared
+ * with {@code ssh -v} of OpenSSH 9.2. What a keyword does not accept stays as it is, where ssh refuses the whole
+ * configuration.
  *
  * @param bare the machine, without the way there
  * @param keyAlias its HostKeyAlias; empty for none
@@ -23,26 +24,34 @@ record SshTokens(SshHost bare, String keyAlias, SshConfig.Computer computer) {
 
     /** HostName knows the name that was asked for, and nothing else. */
     static String hostName(String value, String alias) {
-        return PLACE.matcher(value).replaceAll(match -> Matcher.quoteReplacement("%%".equals(match.group()) ? "%" : "%h".equals(match.group()) ? alias : match.group()));
+        return PLACE.matcher(value)
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        "%%".equals(match.group()) ? "%" : "%h".equals(match.group()) ? alias : match.group()));
     }
 
     /** Of a ProxyJump. */
     String jump(String value) {
         return PLACE.matcher(value)
-                .replaceAll(match -> Matcher.quoteReplacement(match.group(1) != null
-                && (OF_A_JUMP.contains(match.group(1).charAt(0)) || "%".equals(match.group(1)))
-                ? token(match.group(1).charAt(0)).orElse(match.group()) : match.group()));
+                .replaceAll(match -> Matcher.quoteReplacement(
+                        match.group(1) != null
+                                        && (OF_A_JUMP.contains(match.group(1).charAt(0)) || "%".equals(match.group(1)))
+                                ? token(match.group(1).charAt(0)).orElse(match.group())
+                                : match.group()));
     }
 
-    /** Of an IdentityFile. Home stays ~: the path is looked up where it is used. Empty when it names a variable that there is not. */
+    /**
+     * Of an IdentityFile. Home stays ~: the path is looked up where it is used. Empty when it names a variable that
+     * there is not.
+     */
     Optional<String> path(String value) {
         String own = "~" + computer.local('u').orElse("") + "/";
         StringBuilder path = new StringBuilder();
         Matcher match = PLACE.matcher(value.startsWith(own) ? "~/" + value.substring(own.length()) : value);
         while (match.find()) {
             String variable = match.group(2);
-            Optional<String> known = variable == null ? Optional.of(token(match.group(1).charAt(0)).orElse(match.group())) : variable.equals("HOME")
-                    ? Optional.of("~") : computer.variable(variable);
+            Optional<String> known = variable == null
+                    ? Optional.of(token(match.group(1).charAt(0)).orElse(match.group()))
+                    : variable.equals("HOME") ? Optional.of("~") : computer.variable(variable);
             if (known.isEmpty()) {
                 return Optional.empty();
             }
@@ -62,14 +71,19 @@ record SshTokens(SshHost bare, String keyAlias, SshConfig.Computer computer) {
             case 'r' -> bare.user().isEmpty() ? computer.local('u') : Optional.of(bare.user());
             case 'i', 'l', 'u' -> computer.local(letter);
             case 'L' -> computer.local('l').map(name -> name.split("\\.", 2)[0]);
-            case 'C' -> computer.local('l').flatMap(name -> token('r').map(user -> hash(name + bare.host() + token('p').orElse("") + user)));
+            case 'C' ->
+                computer.local('l')
+                        .flatMap(name -> token('r')
+                                .map(user ->
+                                        hash(name + bare.host() + token('p').orElse("") + user)));
             default -> Optional.empty();
         };
     }
 
     private static String hash(String text) {
         try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8)));
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-1").digest(text.getBytes(StandardCharsets.UTF_8)));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java has SHA-1", e);
         }

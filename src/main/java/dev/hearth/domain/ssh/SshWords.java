@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The words of a line of ssh_config(5): parted by blanks or by one equals sign after the keyword, quoted where they hold blanks. */
+/**
+ * The words of a line of ssh_config(5): parted by blanks or by one equals sign after the keyword, quoted where they
+ * hold blanks.
+ */
 final class SshWords {
     private static final Pattern EQUALS = Pattern.compile("^(\\s*[A-Za-z]+)\\s*=\\s*");
 
@@ -23,7 +26,9 @@ final class SshWords {
             if (quote != 0) {
                 if (letter == quote) {
                     quote = 0;
-                } else if (letter == '\\' && at + 1 < line.length() && (line.charAt(at + 1) == quote || line.charAt(at + 1) == '\\')) {
+                } else if (letter == '\\'
+                        && at + 1 < line.length()
+                        && (line.charAt(at + 1) == quote || line.charAt(at + 1) == '\\')) {
                     at++;
                     word.append(line.charAt(at));
                 } else {

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one thread that owns a run's state. It takes what steps say, folds it, asks the scheduler, writes all of it to the
- * journal in one go, and only then tells listeners, lets steps act and starts new ones.
+ * The one thread that owns a run's state. It takes what steps say, folds it, asks the scheduler, writes all of it to
+ * the journal in one go, and only then tells listeners, lets steps act and starts new ones.
  */
 final class Coordinator implements RunHandle, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Coordinator.class);
@@ -51,6 +51,7 @@ final class Coordinator implements RunHandle, Runnable {
     private Instant startedAt = Instant.EPOCH;
     /** Of what is being heard and of all that follows from it. */
     private Instant at = Instant.EPOCH;
+
     private @Nullable Long stopBy;
 
     Coordinator(Plan plan, Event.Mode mode, Ledger ledger, Crew crew, Limits limits) {
@@ -84,7 +85,10 @@ final class Coordinator implements RunHandle, Runnable {
             startedAt = crew.now();
             at = startedAt;
             Plan plan = state.plan();
-            happened(new Event.RunStarted(plan.fingerprint(), mode, plan.steps().stream().map(step -> step.info().id()).toList()));
+            happened(new Event.RunStarted(
+                    plan.fingerprint(),
+                    mode,
+                    plan.steps().stream().map(step -> step.info().id()).toList()));
             settle();
             while (state.outcome().isEmpty()) {
                 listen();
@@ -99,7 +103,9 @@ final class Coordinator implements RunHandle, Runnable {
     }
 
     private void listen() throws InterruptedException {
-        Message first = stopBy == null ? inbox.take() : inbox.poll(Math.max(0, stopBy - System.nanoTime()), TimeUnit.NANOSECONDS);
+        Message first = stopBy == null
+                ? inbox.take()
+                : inbox.poll(Math.max(0, stopBy - System.nanoTime()), TimeUnit.NANOSECONDS);
         if (first == null) {
             giveUpOnStuck();
             return;
@@ -149,12 +155,15 @@ final class Coordinator implements RunHandle, Runnable {
     /** Obeys the scheduler until it wants nothing more, records all that happened, and lets go what waited for that. */
     private void settle() {
         do {
-            for (List<Command> commands = Scheduler.next(state, limits); obey(commands); commands = Scheduler.next(state, limits)) {}
+            for (List<Command> commands = Scheduler.next(state, limits);
+                    obey(commands);
+                    commands = Scheduler.next(state, limits)) {}
             List<Entry> entries = List.copyOf(toRecord);
             toRecord.clear();
             ledger.record(entries).ifPresent(problem -> happened(new Event.RunProblem(problem)));
         } while (!toRecord.isEmpty());
-        boolean mayAct = ledger.sound() && state.cancel().filter(Event.Cancel.NOW::equals).isEmpty();
+        boolean mayAct = ledger.sound()
+                && state.cancel().filter(Event.Cancel.NOW::equals).isEmpty();
         toLeave.forEach(leave -> leave.complete(mayAct));
         toLeave.clear();
         toStart.forEach(Worker::start);
@@ -174,7 +183,8 @@ final class Coordinator implements RunHandle, Runnable {
     private boolean obey(Command command) {
         switch (command) {
             case Command.Start start -> {
-                Worker worker = new Worker(start.ordinal(), crew, inbox, this::state, outputs, scouts.take(start.ordinal()));
+                Worker worker =
+                        new Worker(start.ordinal(), crew, inbox, this::state, outputs, scouts.take(start.ordinal()));
                 workers.put(start.ordinal(), worker);
                 toStart.add(worker);
                 happened(new Event.StepProbing(id(start.ordinal())));
@@ -209,8 +219,15 @@ final class Coordinator implements RunHandle, Runnable {
         hearAt(crew.now());
         for (int ordinal : state.running()) {
             workers.remove(ordinal);
-            happened(new Event.StepFailed(id(ordinal), Problem.blocking(ProblemCode.STEP_STUCK, Map.of(
-                    "step", id(ordinal).value(), "seconds", String.valueOf(limits.grace().toSeconds())))));
+            happened(new Event.StepFailed(
+                    id(ordinal),
+                    Problem.blocking(
+                            ProblemCode.STEP_STUCK,
+                            Map.of(
+                                    "step",
+                                    id(ordinal).value(),
+                                    "seconds",
+                                    String.valueOf(limits.grace().toSeconds())))));
         }
     }
 
@@ -220,7 +237,9 @@ final class Coordinator implements RunHandle, Runnable {
         LOG.error("the run ends because of a fault of its own", thrown);
         workers.values().forEach(Worker::stop);
         toLeave.forEach(leave -> leave.complete(false));
-        happened(new Event.RunProblem(Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "run", "code", StackCode.of(thrown))).detail(thrown.toString())));
+        happened(new Event.RunProblem(
+                Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "run", "code", StackCode.of(thrown)))
+                        .detail(thrown.toString())));
         happened(new Event.RunEnded(Event.Outcome.FAILED, Duration.between(startedAt, at)));
         ledger.record(List.copyOf(toRecord));
     }

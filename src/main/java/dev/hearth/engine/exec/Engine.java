@@ -8,8 +8,8 @@ import dev.hearth.engine.run.Limits;
 import java.util.function.Consumer;
 
 /**
- * Runs plans: one coordinator thread that owns the state, a virtual thread for each step at work. A dry run, a resume, a
- * repair and a health check are all the same call.
+ * Runs plans: one coordinator thread that owns the state, a virtual thread for each step at work. A dry run, a resume,
+ * a repair and a health check are all the same call.
  */
 public final class Engine {
     private final Clock clock;
@@ -30,11 +30,14 @@ public final class Engine {
     /**
      * Starts a run and returns at once.
      *
-     * @param listener hears every entry in order, on one thread, once the journal has it; one that throws hears nothing more
+     * @param listener hears every entry in order, on one thread, once the journal has it; one that throws hears nothing
+     *     more
      * @param log hears the lines that steps say, on the steps' threads, which must not be held up
      */
-    public RunHandle start(Plan plan, Event.Mode mode, Journal journal, Consumer<Entry> listener, Consumer<StepLog> log) {
-        Coordinator coordinator = new Coordinator(plan, mode, new Ledger(journal, listener), new Crew(clock, baton, log), limits);
+    public RunHandle start(
+            Plan plan, Event.Mode mode, Journal journal, Consumer<Entry> listener, Consumer<StepLog> log) {
+        Coordinator coordinator =
+                new Coordinator(plan, mode, new Ledger(journal, listener), new Crew(clock, baton, log), limits);
         Thread.ofPlatform().name("hearth-run").daemon().start(coordinator);
         return coordinator;
     }

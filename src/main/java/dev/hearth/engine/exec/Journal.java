@@ -8,8 +8,8 @@ import java.util.List;
 /** What happened in runs, kept. Truth is what probes find, never the journal: it is history. */
 public interface Journal {
     /**
-     * Keeps entries, in order. When this returns they survive a power cut, except for those that only tell how far a step is
-     * (probing, progress, verifying), which survive the end of the program.
+     * Keeps entries, in order. When this returns they survive a power cut, except for those that only tell how far a
+     * step is (probing, progress, verifying), which survive the end of the program.
      *
      * @throws ProblemException when they cannot be kept; nothing more is appended then
      */

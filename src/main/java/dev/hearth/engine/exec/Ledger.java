@@ -48,7 +48,9 @@ final class Ledger {
         } catch (RuntimeException | Error e) {
             broken = true;
             LOG.error("the journal threw", e);
-            return Optional.of(Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "journal", "code", StackCode.of(e))).detail(e.toString()));
+            return Optional.of(
+                    Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "journal", "code", StackCode.of(e)))
+                            .detail(e.toString()));
         }
     }
 

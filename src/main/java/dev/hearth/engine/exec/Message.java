@@ -11,7 +11,11 @@ sealed interface Message {
     Instant at();
 
     /** @param leave completed when the journal has the event: true when the step may act */
-    record Said(int ordinal, Instant at, Event.OfStep event, @Nullable CompletableFuture<Boolean> leave) implements Message {}
+    record Said(
+            int ordinal,
+            Instant at,
+            Event.OfStep event,
+            @Nullable CompletableFuture<Boolean> leave) implements Message {}
 
     record Ended(int ordinal, Instant at, Ending ending) implements Message {}
 

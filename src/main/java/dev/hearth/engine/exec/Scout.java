@@ -21,8 +21,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A look at a step before its turn. Only that all is as it should be counts as an answer; whatever else is found, or depends on what is
- * not known yet, is looked at again when it is the step's turn.
+ * A look at a step before its turn. Only that all is as it should be counts as an answer; whatever else is found, or
+ * depends on what is not known yet, is looked at again when it is the step's turn.
  */
 final class Scout implements StepContext {
     private final Step step;
@@ -37,6 +37,7 @@ final class Scout implements StepContext {
     private final Set<OutputKey<?>> missing = ConcurrentHashMap.newKeySet();
     /** What it took for granted. */
     private final Set<Presumption> assumed = ConcurrentHashMap.newKeySet();
+
     private final Set<StepId> relied = ConcurrentHashMap.newKeySet();
 
     private Scout(Step step, Outputs outputs, Map<OutputKey<?>, Presumption> presumed, Crew crew, Runnable back) {
@@ -77,8 +78,10 @@ final class Scout implements StepContext {
      */
     Optional<Probe.Satisfied> found(Outputs now) throws InterruptedException {
         try {
-            Optional<Probe.Satisfied> answer = found.get().filter(satisfied -> assumed.stream().allMatch(presumption -> presumption.proved(now)));
-            answer.ifPresent(satisfied -> lines.forEach(line -> crew.log(step.info().id(), line)));
+            Optional<Probe.Satisfied> answer =
+                    found.get().filter(satisfied -> assumed.stream().allMatch(presumption -> presumption.proved(now)));
+            answer.ifPresent(
+                    satisfied -> lines.forEach(line -> crew.log(step.info().id(), line)));
             return answer;
         } catch (InterruptedException e) {
             recall();
@@ -94,7 +97,12 @@ final class Scout implements StepContext {
 
     /** Whether it came back too early, and all that it asked for in vain is known or presumed by now. */
     boolean wasTooEarly(Outputs now) {
-        return found.isDone() && relied.isEmpty() && !missing.isEmpty() && missing.stream().allMatch(key -> presumed.containsKey(key) || now.find(key).isPresent());
+        return found.isDone()
+                && relied.isEmpty()
+                && !missing.isEmpty()
+                && missing.stream()
+                        .allMatch(key ->
+                                presumed.containsKey(key) || now.find(key).isPresent());
     }
 
     void recall() {

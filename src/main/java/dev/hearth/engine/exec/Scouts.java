@@ -19,10 +19,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Looks at steps before their turn, as long as the run has changed nothing: then what is found is what would be found at it. With the
- * first act all answers are void. A run that finds everything done is as fast as the looks themselves and what they hand on to each
- * other; in every other run the order of the plan stays. Nobody is sent before the steps where its way begins, as the logins to its
- * nodes, have ended well: what cannot be reached is tried once. Of the coordinator's thread alone.
+ * Looks at steps before their turn, as long as the run has changed nothing: then what is found is what would be found
+ * at it. With the first act all answers are void. A run that finds everything done is as fast as the looks themselves
+ * and what they hand on to each other; in every other run the order of the plan stays. Nobody is sent before the steps
+ * where its way begins, as the logins to its nodes, have ended well: what cannot be reached is tried once. Of the
+ * coordinator's thread alone.
  */
 final class Scouts {
     private final Crew crew;
@@ -30,10 +31,12 @@ final class Scouts {
     private final Runnable back;
     /** Steps that wait for others, in their order, with the first ones of those. */
     private final Map<Integer, BitSet> candidates = new TreeMap<>();
+
     private final Map<Integer, Scout> sent = new HashMap<>();
     private final List<Scout> recalled = new ArrayList<>();
     /** What steps will hand on, as the desktop knew it or a scout found it: so they need not wait for each other. */
     private final Map<OutputKey<?>, Presumption> presumed = new ConcurrentHashMap<>();
+
     private boolean over;
 
     /** @param back told when one of them is back */
@@ -41,11 +44,14 @@ final class Scouts {
         this.crew = crew;
         this.limits = limits;
         this.back = back;
-        plan.steps().stream().flatMap(step -> step.presumed().stream()).forEach(presumption -> presumed.put(presumption.key(), presumption));
+        plan.steps().stream()
+                .flatMap(step -> step.presumed().stream())
+                .forEach(presumption -> presumed.put(presumption.key(), presumption));
         List<BitSet> begins = new ArrayList<>();
         for (int ordinal = 0; ordinal < plan.size(); ordinal++) {
             BitSet first = new BitSet();
-            plan.info(ordinal).edges().stream().filter(edge -> edge.strength() != Edge.Strength.GUIDANCE)
+            plan.info(ordinal).edges().stream()
+                    .filter(edge -> edge.strength() != Edge.Strength.GUIDANCE)
                     .forEach(edge -> first.or(begins.get(plan.ordinal(edge.on()).orElseThrow())));
             if (plan.before(ordinal).length > 0) {
                 candidates.put(ordinal, first);
@@ -62,21 +68,26 @@ final class Scouts {
 
     /** Sends those whose way is free; as many at a time as steps may be at work. */
     void send(RunState state, Outputs outputs) {
-        if (state.cancel().isPresent() || state.problem().isPresent() || state.outcome().isPresent()) {
+        if (state.cancel().isPresent()
+                || state.problem().isPresent()
+                || state.outcome().isPresent()) {
             recall();
         }
         if (over) {
             return;
         }
-        long free = limits.maxSteps() - sent.values().stream().filter(Scout::underWay).count();
+        long free = limits.maxSteps()
+                - sent.values().stream().filter(Scout::underWay).count();
         for (Map.Entry<Integer, BitSet> candidate : candidates.entrySet()) {
             if (free <= 0) {
                 return;
             }
             int ordinal = candidate.getKey();
             Scout before = sent.get(ordinal);
-            if (state.status(ordinal) == StepStatus.WAITING && (before == null || before.wasTooEarly(outputs))
-                    && candidate.getValue().stream().allMatch(first -> state.status(first).ready())) {
+            if (state.status(ordinal) == StepStatus.WAITING
+                    && (before == null || before.wasTooEarly(outputs))
+                    && candidate.getValue().stream()
+                            .allMatch(first -> state.status(first).ready())) {
                 sent.put(ordinal, Scout.send(state.plan().steps().get(ordinal), outputs, presumed, crew, back));
                 free--;
             }

@@ -22,7 +22,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One step from its first look to its end, on a thread of its own: probe, act, probe until satisfied or out of patience. */
+/**
+ * One step from its first look to its end, on a thread of its own: probe, act, probe until satisfied or out of
+ * patience.
+ */
 final class StepLife {
     private static final Logger LOG = LoggerFactory.getLogger(StepLife.class);
     private static final Duration FIRST_LOOK = Duration.ofSeconds(30);
@@ -53,7 +56,9 @@ final class StepLife {
         told = true;
     }
 
-    /** Never throws: whatever happens in the step, it ends with an event, and with the thread's interrupt flag clear. */
+    /**
+     * Never throws: whatever happens in the step, it ends with an event, and with the thread's interrupt flag clear.
+     */
     Ending live(Event.Mode mode) {
         Ending ending;
         try {
@@ -61,7 +66,8 @@ final class StepLife {
         } catch (ProblemException e) {
             ending = failed(e.problem());
         } catch (UnmetException e) {
-            ending = Ending.with(told ? new Event.StepCancelled(info.id()) : new Event.StepSkipped(info.id(), e.root()));
+            ending =
+                    Ending.with(told ? new Event.StepCancelled(info.id()) : new Event.StepSkipped(info.id(), e.root()));
         } catch (Throwable e) {
             ending = failed(unexpected(e));
         }
@@ -71,7 +77,11 @@ final class StepLife {
 
     private Ending failed(Problem problem) {
         if (told) {
-            LOG.info("{} was told to stop and ended with {} {}", info.id(), problem.code().id(), problem.detail());
+            LOG.info(
+                    "{} was told to stop and ended with {} {}",
+                    info.id(),
+                    problem.code().id(),
+                    problem.detail());
             return Ending.with(new Event.StepCancelled(info.id()));
         }
         return Ending.with(new Event.StepFailed(info.id(), problem));
@@ -90,11 +100,13 @@ final class StepLife {
         StepId id = info.id();
         try {
             return switch (firstProbe(true)) {
-                case Probe.Satisfied found -> new Ending(new Event.StepSatisfied(id, found.evidence()), found.outputs());
+                case Probe.Satisfied found ->
+                    new Ending(new Event.StepSatisfied(id, found.evidence()), found.outputs());
                 case Probe.Needed found -> Ending.with(new Event.StepWouldAct(id, found.why(), found.changes(), false));
                 case Probe.Hindered found -> Ending.with(new Event.StepWouldAct(id, found.why(), List.of(), false));
                 case Probe.Drifted found -> Ending.with(new Event.StepWouldAct(id, found.why(), found.repair(), true));
-                case Probe.Unknown found -> Ending.with(new Event.StepUnknown(id, found.after().value(), found.changes()));
+                case Probe.Unknown found ->
+                    Ending.with(new Event.StepUnknown(id, found.after().value(), found.changes()));
                 case Probe.Impossible found -> failed(found.problem());
             };
         } catch (MissingOutputException e) {
@@ -105,7 +117,8 @@ final class StepLife {
     private Ending bringAbout() throws ProblemException, InterruptedException {
         Duration started = clock.passed();
         return switch (firstProbe(false)) {
-            case Probe.Satisfied found -> new Ending(new Event.StepSatisfied(info.id(), found.evidence()), found.outputs());
+            case Probe.Satisfied found ->
+                new Ending(new Event.StepSatisfied(info.id(), found.evidence()), found.outputs());
             case Probe.Needed found -> change(found.why(), found.changes(), started);
             case Probe.Hindered found -> change(found.why(), List.of(), started);
             case Probe.Drifted found -> change(found.why(), found.repair(), started);
@@ -151,7 +164,8 @@ final class StepLife {
         }
     }
 
-    private Ending change(String why, List<Change> changes, Duration started) throws ProblemException, InterruptedException {
+    private Ending change(String why, List<Change> changes, Duration started)
+            throws ProblemException, InterruptedException {
         heedOwnInterruptsOnly();
         for (int attempt = 1; desk.mayAct(new Event.StepActing(info.id(), attempt, why, changes)); attempt++) {
             Optional<Problem> hitch = act(attempt);
@@ -182,7 +196,8 @@ final class StepLife {
     private void pause(int attempt, Problem hitch) throws InterruptedException {
         Duration pause = info.patience().every().multipliedBy(1L << Math.min(attempt - 1, 16));
         Duration bounded = pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE;
-        desk.log(hitch.code().id() + " " + hitch.args() + "; attempt " + (attempt + 1) + " of " + info.patience().attempts() + " in " + bounded.toMillis() + " ms");
+        desk.log(hitch.code().id() + " " + hitch.args() + "; attempt " + (attempt + 1) + " of "
+                + info.patience().attempts() + " in " + bounded.toMillis() + " ms");
         clock.sleep(bounded);
     }
 
@@ -190,7 +205,8 @@ final class StepLife {
         Waiting waiting = new Waiting(info, info.patience().limit(), clock, desk);
         while (true) {
             Optional<Problem> suspect;
-            // A connection that is lost for a moment is no cause to show; one that stays lost is what the step fails with.
+            // A connection that is lost for a moment is no cause to show; one that stays lost is what the step fails
+            // with.
             Optional<Problem> shown = Optional.empty();
             String answer;
             try {

@@ -44,9 +44,13 @@ final class Waiting {
         Duration now = clock.passed();
         count(now.minus(looked));
         looked = now;
-        if (looks == 1 || !found.equals(answer) || !suspect.equals(hindrance) || now.minus(said).compareTo(SAME_ANSWER) >= 0) {
+        if (looks == 1
+                || !found.equals(answer)
+                || !suspect.equals(hindrance)
+                || now.minus(said).compareTo(SAME_ANSWER) >= 0) {
             said = now;
-            desk.say(new Event.StepVerifying(info.id(), looks, info.patience().polls(), found, waited, suspect.orElse(null)));
+            desk.say(new Event.StepVerifying(
+                    info.id(), looks, info.patience().polls(), found, waited, suspect.orElse(null)));
         }
         answer = found;
         hindrance = suspect;
@@ -59,14 +63,26 @@ final class Waiting {
         return true;
     }
 
-    /** Between two looks, at most half of the patience is used up: some systems count the time asleep too, when nobody looked. */
+    /**
+     * Between two looks, at most half of the patience is used up: some systems count the time asleep too, when nobody
+     * looked.
+     */
     private void count(Duration unseen) {
         Duration most = info.patience().every().plus(limit.dividedBy(2));
         waited = waited.plus(unseen.compareTo(most) < 0 ? unseen : most);
     }
 
     Problem timeout() {
-        return Problem.blocking(ProblemCode.STEP_TIMEOUT, Map.of(
-                "step", info.id().value(), "polled", info.patience().polls(), "answer", answer, "limit", limit.toSeconds() + " s"));
+        return Problem.blocking(
+                ProblemCode.STEP_TIMEOUT,
+                Map.of(
+                        "step",
+                        info.id().value(),
+                        "polled",
+                        info.patience().polls(),
+                        "answer",
+                        answer,
+                        "limit",
+                        limit.toSeconds() + " s"));
     }
 }

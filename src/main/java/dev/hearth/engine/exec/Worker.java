@@ -24,7 +24,13 @@ final class Worker implements Desk {
     private final Thread thread;
     private boolean told;
 
-    Worker(int ordinal, Crew crew, Queue<Message> inbox, Supplier<RunState> state, Outputs outputs, Optional<Scout> scout) {
+    Worker(
+            int ordinal,
+            Crew crew,
+            Queue<Message> inbox,
+            Supplier<RunState> state,
+            Outputs outputs,
+            Optional<Scout> scout) {
         Step step = state.get().plan().steps().get(ordinal);
         this.ordinal = ordinal;
         this.id = step.info().id();

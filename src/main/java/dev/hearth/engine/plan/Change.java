@@ -32,8 +32,13 @@ public record Change(Verb verb, String subject, String place) {
         return verb == Verb.CHANGE && subject.startsWith("DaemonSet ");
     }
 
-    /** Whether a step that says this of itself does more than to download something to this computer; one that says nothing may do anything. */
+    /**
+     * Whether a step that says this of itself does more than to download something to this computer; one that says
+     * nothing may do anything.
+     */
     public static boolean matter(List<Change> said) {
-        return said.isEmpty() || said.stream().anyMatch(change -> !change.place().equals("desktop") || change.verb() != Verb.DOWNLOAD);
+        return said.isEmpty()
+                || said.stream()
+                        .anyMatch(change -> !change.place().equals("desktop") || change.verb() != Verb.DOWNLOAD);
     }
 }

@@ -13,7 +13,10 @@ public record Edge(StepId on, Strength strength, String why) {
         HARD,
         /** It would heal by itself, but the order makes every symptom point at its cause. */
         GUIDANCE,
-        /** Only the order: the other must have ended, well or not. What a step needs of it after all, it {@link StepContext#rely relies} on. */
+        /**
+         * Only the order: the other must have ended, well or not. What a step needs of it after all, it
+         * {@link StepContext#rely relies} on.
+         */
         SETTLED
     }
 

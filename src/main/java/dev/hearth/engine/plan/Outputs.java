@@ -45,7 +45,8 @@ public final class Outputs {
 
     /** The same, for whoever looks ahead of the step that found them. */
     public Stream<Presumption> presumed() {
-        return values.entrySet().stream().map(known -> new Presumption(known.getKey(), known.getValue(), known.getValue()::equals));
+        return values.entrySet().stream()
+                .map(known -> new Presumption(known.getKey(), known.getValue(), known.getValue()::equals));
     }
 
     @Override

@@ -15,7 +15,8 @@ import java.time.Duration;
 public record Patience(String polls, Duration every, Duration usually, Duration limit, int attempts) {
     public Patience {
         if (every.isZero() || every.isNegative() || limit.isNegative() || attempts < 1) {
-            throw new IllegalArgumentException("no such patience: every " + every + ", limit " + limit + ", attempts " + attempts);
+            throw new IllegalArgumentException(
+                    "no such patience: every " + every + ", limit " + limit + ", attempts " + attempts);
         }
     }
 

@@ -29,13 +29,19 @@ public final class Plan {
     private final int[][] after;
     /** Of {@link #before}, those that must have ended well. */
     private final int[][] needs;
+
     private final boolean guidanceHolds;
     private final Map<StepId, Past> past;
 
     private Plan(List<Step> steps, Map<StepId, Past> past, Map<StepId, Integer> ordinals, boolean guidanceHolds) {
         this.steps = List.copyOf(steps);
         this.past = Map.copyOf(past);
-        this.infos = steps.stream().map(Step::info).map(info -> Optional.ofNullable(past.get(info.id())).map(took -> info.taking(took.usual())).orElse(info)).toList();
+        this.infos = steps.stream()
+                .map(Step::info)
+                .map(info -> Optional.ofNullable(past.get(info.id()))
+                        .map(took -> info.taking(took.usual()))
+                        .orElse(info))
+                .toList();
         this.ordinals = Map.copyOf(ordinals);
         this.guidanceHolds = guidanceHolds;
         this.before = new int[steps.size()][];
@@ -51,7 +57,9 @@ public final class Plan {
                 following.get(earlier).add(i);
             }
         }
-        this.after = following.stream().map(list -> list.stream().mapToInt(Integer::intValue).toArray()).toArray(int[][]::new);
+        this.after = following.stream()
+                .map(list -> list.stream().mapToInt(Integer::intValue).toArray())
+                .toArray(int[][]::new);
     }
 
     /**
@@ -80,14 +88,17 @@ public final class Plan {
     /** These steps and all that wait for them, in whatever way. */
     public Set<StepId> behind(Set<StepId> some) {
         Set<StepId> all = new HashSet<>(some);
-        infos.stream().filter(info -> info.edges().stream().anyMatch(edge -> all.contains(edge.on()))).forEach(info -> all.add(info.id()));
+        infos.stream()
+                .filter(info -> info.edges().stream().anyMatch(edge -> all.contains(edge.on())))
+                .forEach(info -> all.add(info.id()));
         return all;
     }
 
     /** The same plan without these steps and all that wait for them. */
     public Plan without(Set<StepId> some) {
         Set<StepId> left = behind(some);
-        List<Step> rest = steps.stream().filter(step -> !left.contains(step.info().id())).toList();
+        List<Step> rest =
+                steps.stream().filter(step -> !left.contains(step.info().id())).toList();
         return new Plan(rest, past, places(rest), guidanceHolds);
     }
 
@@ -100,7 +111,12 @@ public final class Plan {
     }
 
     private int[] places(Step step, Predicate<Edge> which) {
-        return step.info().edges().stream().filter(which).mapToInt(edge -> Objects.requireNonNull(ordinals.get(edge.on()))).distinct().sorted().toArray();
+        return step.info().edges().stream()
+                .filter(which)
+                .mapToInt(edge -> Objects.requireNonNull(ordinals.get(edge.on())))
+                .distinct()
+                .sorted()
+                .toArray();
     }
 
     /** In an order that keeps every edge, guidance too. */
@@ -149,7 +165,10 @@ public final class Plan {
         Duration[] ends = new Duration[steps.size()];
         Duration longest = Duration.ZERO;
         for (int i = 0; i < ends.length; i++) {
-            Duration begins = Arrays.stream(before[i]).mapToObj(earlier -> ends[earlier]).max(Duration::compareTo).orElse(Duration.ZERO);
+            Duration begins = Arrays.stream(before[i])
+                    .mapToObj(earlier -> ends[earlier])
+                    .max(Duration::compareTo)
+                    .orElse(Duration.ZERO);
             ends[i] = begins.plus(each.apply(i));
             longest = ends[i].compareTo(longest) > 0 ? ends[i] : longest;
         }
@@ -160,7 +179,11 @@ public final class Plan {
     public String fingerprint() {
         TreeSet<String> lines = new TreeSet<>();
         for (Step step : steps) {
-            lines.add(step.info().id() + "<" + new TreeSet<>(step.info().edges().stream().filter(this::holds).map(Edge::on).toList()));
+            lines.add(step.info().id() + "<"
+                    + new TreeSet<>(step.info().edges().stream()
+                            .filter(this::holds)
+                            .map(Edge::on)
+                            .toList()));
         }
         return Fingerprint.of(lines);
     }

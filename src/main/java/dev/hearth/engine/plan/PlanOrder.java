@@ -88,12 +88,17 @@ final class PlanOrder {
         Deque<Integer> path = new ArrayDeque<>();
         while (!path.contains(at)) {
             path.addLast(at);
-            at = before.get(at).stream().filter(place -> open[place] > 0).findFirst().orElseThrow();
+            at = before.get(at).stream()
+                    .filter(place -> open[place] > 0)
+                    .findFirst()
+                    .orElseThrow();
         }
         while (path.getFirst() != at) {
             path.removeFirst();
         }
         path.addLast(at);
-        return String.join(" -> ", path.stream().map(place -> steps.get(place).info().id().value()).toList());
+        return String.join(
+                " -> ",
+                path.stream().map(place -> steps.get(place).info().id().value()).toList());
     }
 }

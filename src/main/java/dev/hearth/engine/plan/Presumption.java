@@ -4,7 +4,8 @@ package dev.hearth.engine.plan;
 import java.util.function.Predicate;
 
 /**
- * What a step will hand on, if all is as it was. Others look ahead with it; what they found counts only when it proves right.
+ * What a step will hand on, if all is as it was. Others look ahead with it; what they found counts only when it proves
+ * right.
  *
  * @param right whether what was handed on in the end is the same for whoever uses it
  */

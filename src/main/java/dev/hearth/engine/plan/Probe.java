@@ -5,8 +5,9 @@ import dev.hearth.domain.problem.Problem;
 import java.util.List;
 
 /**
- * What a step found when it looked, without changing anything. Evidence and reasons are short English facts in the field's own terms
- * ({@code Ready=True EtcdIsVoter=True}, {@code Node node2 absent}), not sentences; a window in another language translates them as it shows them.
+ * What a step found when it looked, without changing anything. Evidence and reasons are short English facts in the
+ * field's own terms ({@code Ready=True EtcdIsVoter=True}, {@code Node node2 absent}), not sentences; a window in
+ * another language translates them as it shows them.
  */
 public sealed interface Probe {
     /** All is as it should be. */
@@ -20,8 +21,8 @@ public sealed interface Probe {
     }
 
     /**
-     * What was done has not shown its effect yet, and this seems to be why. It may pass: when patience is over, it is what the step fails
-     * with.
+     * What was done has not shown its effect yet, and this seems to be why. It may pass: when patience is over, it is
+     * what the step fails with.
      */
     record Hindered(String why, Problem suspect) implements Probe {}
 

@@ -5,8 +5,8 @@ import dev.hearth.domain.problem.ProblemException;
 import java.util.List;
 
 /**
- * One thing that is looked at, changed when it must be, and looked at again. A step is a pair of a read-only question and
- * an idempotent answer to it; a dry run, a resume, a repair and a health check are the same steps asked again.
+ * One thing that is looked at, changed when it must be, and looked at again. A step is a pair of a read-only question
+ * and an idempotent answer to it; a dry run, a resume, a repair and a health check are the same steps asked again.
  */
 public interface Step {
     StepInfo info();
@@ -23,12 +23,18 @@ public interface Step {
         return List.of();
     }
 
-    /** Whether it only gets this computer ready for other steps: a cluster that stands is well without it, as one that another computer built. */
+    /**
+     * Whether it only gets this computer ready for other steps: a cluster that stands is well without it, as one that
+     * another computer built.
+     */
     default boolean prepares() {
         return false;
     }
 
-    /** What it changes at the most; a dry run shows it where the step cannot look yet, because an earlier one has not acted. */
+    /**
+     * What it changes at the most; a dry run shows it where the step cannot look yet, because an earlier one has not
+     * acted.
+     */
     default List<Change> foreseen() {
         return List.of();
     }

@@ -26,12 +26,24 @@ public record StepInfo(
 
     /** The same step with more before it. */
     public StepInfo after(List<Edge> more) {
-        return new StepInfo(id, component, node, Stream.concat(edges.stream(), more.stream()).toList(), locks, patience);
+        return new StepInfo(
+                id,
+                component,
+                node,
+                Stream.concat(edges.stream(), more.stream()).toList(),
+                locks,
+                patience);
     }
 
     /** The same step, which took this long before. */
     StepInfo taking(Duration usually) {
-        return new StepInfo(id, component, node, edges, locks, new Patience(patience.polls(), patience.every(), usually, patience.limit(), patience.attempts()));
+        return new StepInfo(
+                id,
+                component,
+                node,
+                edges,
+                locks,
+                new Patience(patience.polls(), patience.every(), usually, patience.limit(), patience.attempts()));
     }
 
     /** Its share of the progress bar: seconds that it usually takes, at least one. */

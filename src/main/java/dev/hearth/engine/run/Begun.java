@@ -12,7 +12,8 @@ public final class Begun {
     private Begun() {}
 
     /**
-     * When the last run that changed something began; empty when it, or one after it, ended ready, and when none ever changed anything.
+     * When the last run that changed something began; empty when it, or one after it, ended ready, and when none ever
+     * changed anything.
      *
      * @param entries of one journal
      */

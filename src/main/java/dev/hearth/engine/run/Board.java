@@ -9,8 +9,8 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * All steps' states, and what the scheduler would otherwise count anew at each event; immutable. A change copies one array
- * of references, which at 10,000 steps is 40 kB and some microseconds.
+ * All steps' states, and what the scheduler would otherwise count anew at each event; immutable. A change copies one
+ * array of references, which at 10,000 steps is 40 kB and some microseconds.
  */
 final class Board {
     private final Plan plan;
@@ -61,7 +61,13 @@ final class Board {
                 free.set(ranks.rank(ordinal));
             }
         }
-        return new Board(plan, ranks, steps, new Marks(free, new BitSet(), new BitSet()), Map.of(StepStatus.WAITING, steps.length), 0);
+        return new Board(
+                plan,
+                ranks,
+                steps,
+                new Marks(free, new BitSet(), new BitSet()),
+                Map.of(StepStatus.WAITING, steps.length),
+                0);
     }
 
     Board with(int ordinal, StepState now) {
@@ -89,7 +95,9 @@ final class Board {
             }
             if ((now == StepStatus.FAILED || now == StepStatus.SKIPPED) && plan.needs(later, ordinal)) {
                 more.doomed.set(later);
-            } else if (now.terminal() && Arrays.stream(plan.before(later)).allMatch(earlier -> lets(later, earlier, next[earlier].status()))) {
+            } else if (now.terminal()
+                    && Arrays.stream(plan.before(later))
+                            .allMatch(earlier -> lets(later, earlier, next[earlier].status()))) {
                 more.free.set(ranks.rank(later));
             }
         }

@@ -68,7 +68,13 @@ public sealed interface Event {
      * @param waited since the act ended, or since the first look
      * @param suspect what seems to hinder it now; null when nothing does
      */
-    record StepVerifying(StepId step, int attempt, String polled, String answer, Duration waited, @Nullable Problem suspect) implements OfStep {
+    record StepVerifying(
+            StepId step,
+            int attempt,
+            String polled,
+            String answer,
+            Duration waited,
+            @Nullable Problem suspect) implements OfStep {
         /** Nothing is known to hinder it. */
         public StepVerifying(StepId step, int attempt, String polled, String answer, Duration waited) {
             this(step, attempt, polled, answer, waited, null);

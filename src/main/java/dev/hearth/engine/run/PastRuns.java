@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** How long steps took before, from journals; to tell people how long it may take now. Steps that only looked do not count. */
+/**
+ * How long steps took before, from journals; to tell people how long it may take now. Steps that only looked do not
+ * count.
+ */
 public final class PastRuns {
     private final Map<String, List<Sample>> took = new HashMap<>();
 
@@ -27,8 +30,12 @@ public final class PastRuns {
                 run++;
             } else if (entry.event() instanceof Event.StepDone done) {
                 Sample sample = new Sample(run, done.took());
-                past.took.computeIfAbsent(done.step().value(), step -> new ArrayList<>()).add(sample);
-                past.took.computeIfAbsent(work(done.step()), step -> new ArrayList<>()).add(sample);
+                past.took
+                        .computeIfAbsent(done.step().value(), step -> new ArrayList<>())
+                        .add(sample);
+                past.took
+                        .computeIfAbsent(work(done.step()), step -> new ArrayList<>())
+                        .add(sample);
             }
         }
         return past;
@@ -40,11 +47,12 @@ public final class PastRuns {
     }
 
     /**
-     * How long the step took; where it was never done, how long the same work took on other nodes. Of an even number, the longer of the two
-     * in the middle counts as usual.
+     * How long the step took; where it was never done, how long the same work took on other nodes. Of an even number,
+     * the longer of the two in the middle counts as usual.
      */
     public Optional<Past> before(StepId step) {
-        return Optional.ofNullable(took.getOrDefault(step.value(), took.get(work(step)))).map(PastRuns::of);
+        return Optional.ofNullable(took.getOrDefault(step.value(), took.get(work(step))))
+                .map(PastRuns::of);
     }
 
     private static Past of(List<Sample> samples) {

@@ -15,7 +15,9 @@ final class Ranks {
 
     Ranks(Plan plan) {
         int size = plan.size();
-        weights = IntStream.range(0, size).mapToLong(ordinal -> plan.info(ordinal).weight()).toArray();
+        weights = IntStream.range(0, size)
+                .mapToLong(ordinal -> plan.info(ordinal).weight())
+                .toArray();
         total = LongStream.of(weights).sum();
         long[] way = new long[size];
         for (int ordinal = size - 1; ordinal >= 0; ordinal--) {
@@ -25,9 +27,12 @@ final class Ranks {
             }
             way[ordinal] = weights[ordinal] + longest;
         }
-        ordinalAt = IntStream.range(0, size).boxed()
-                .sorted(Comparator.comparingLong((Integer ordinal) -> -way[ordinal]).thenComparingInt(ordinal -> ordinal))
-                .mapToInt(Integer::intValue).toArray();
+        ordinalAt = IntStream.range(0, size)
+                .boxed()
+                .sorted(Comparator.comparingLong((Integer ordinal) -> -way[ordinal])
+                        .thenComparingInt(ordinal -> ordinal))
+                .mapToInt(Integer::intValue)
+                .toArray();
         rankOf = new int[size];
         for (int rank = 0; rank < size; rank++) {
             rankOf[ordinalAt[rank]] = rank;

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a run is: a fold over its entries; immutable. The same entries give an equal state, live or from a journal.
  *
- * <p>Entries about steps that the plan does not have are passed over: the plan may have changed since they were written.
+ * <p>Entries about steps that the plan does not have are passed over: the plan may have changed since they were
+ * written.
  */
 public final class RunState {
     private final Plan plan;
@@ -65,15 +66,32 @@ public final class RunState {
     public RunState on(Entry entry) {
         Facts now = facts.at(entry.seq());
         return switch (entry.event()) {
-            case Event.RunStarted e -> new RunState(
-                    plan, board.fresh(), new Facts(e.mode(), null, null, null, entry.at(), null, entry.seq()));
-            case Event.CancelRequested e -> with(new Facts(
-                    now.mode, stronger(now.cancel, e.cancel()), now.problem, now.outcome, now.started, now.ended, now.seq));
-            case Event.RunProblem e -> with(new Facts(
-                    now.mode, now.cancel, now.problem == null ? e.problem() : now.problem, now.outcome, now.started, now.ended, now.seq));
-            case Event.RunEnded e -> with(new Facts(
-                    now.mode, now.cancel, now.problem, e.outcome(), now.started, entry.at(), now.seq));
-            case Event.OfStep e -> plan.ordinal(e.step()).map(ordinal -> on(ordinal, e, entry.at(), now)).orElseGet(() -> with(now));
+            case Event.RunStarted e ->
+                new RunState(plan, board.fresh(), new Facts(e.mode(), null, null, null, entry.at(), null, entry.seq()));
+            case Event.CancelRequested e ->
+                with(new Facts(
+                        now.mode,
+                        stronger(now.cancel, e.cancel()),
+                        now.problem,
+                        now.outcome,
+                        now.started,
+                        now.ended,
+                        now.seq));
+            case Event.RunProblem e ->
+                with(new Facts(
+                        now.mode,
+                        now.cancel,
+                        now.problem == null ? e.problem() : now.problem,
+                        now.outcome,
+                        now.started,
+                        now.ended,
+                        now.seq));
+            case Event.RunEnded e ->
+                with(new Facts(now.mode, now.cancel, now.problem, e.outcome(), now.started, entry.at(), now.seq));
+            case Event.OfStep e ->
+                plan.ordinal(e.step())
+                        .map(ordinal -> on(ordinal, e, entry.at(), now))
+                        .orElseGet(() -> with(now));
         };
     }
 
@@ -117,10 +135,15 @@ public final class RunState {
 
     /** Whether anything but this computer's downloads was changed. */
     public boolean acted() {
-        return IntStream.range(0, plan.size()).mapToObj(ordinal -> step(ordinal).work()).anyMatch(work -> work.attempt() > 0 && Change.matter(work.changes()));
+        return IntStream.range(0, plan.size())
+                .mapToObj(ordinal -> step(ordinal).work())
+                .anyMatch(work -> work.attempt() > 0 && Change.matter(work.changes()));
     }
 
-    /** 0 to 1, by the steps' weights; never falls within a run, and is 1 exactly when every step is ready or was looked at. */
+    /**
+     * 0 to 1, by the steps' weights; never falls within a run, and is 1 exactly when every step is ready or was looked
+     * at.
+     */
     public double progress() {
         return board.progress();
     }
@@ -158,7 +181,9 @@ public final class RunState {
 
     /** How long the run has lasted at that moment, or lasted in all when it has ended. */
     public Duration lasted(Instant now) {
-        return facts.started == null ? Duration.ZERO : Duration.between(facts.started, facts.ended == null ? now : facts.ended);
+        return facts.started == null
+                ? Duration.ZERO
+                : Duration.between(facts.started, facts.ended == null ? now : facts.ended);
     }
 
     /** Of the last entry; 0 before any. */
@@ -172,8 +197,8 @@ public final class RunState {
     }
 
     /**
-     * In a dry run: the nearest step that this one depends on, directly or not, and that would act. What depends on it may
-     * not be there to be looked at.
+     * In a dry run: the nearest step that this one depends on, directly or not, and that would act. What depends on it
+     * may not be there to be looked at.
      */
     public Optional<StepId> neededBefore(int ordinal) {
         BitSet seen = new BitSet();
@@ -200,7 +225,10 @@ public final class RunState {
     @Override
     @SuppressWarnings("ReferenceEquality")
     public boolean equals(@Nullable Object other) {
-        return other instanceof RunState that && plan == that.plan && facts.equals(that.facts) && board.sameSteps(that.board);
+        return other instanceof RunState that
+                && plan == that.plan
+                && facts.equals(that.facts)
+                && board.sameSteps(that.board);
     }
 
     @Override
@@ -210,7 +238,10 @@ public final class RunState {
 
     @Override
     public String toString() {
-        return facts + " " + java.util.Arrays.stream(StepStatus.values()).filter(status -> count(status) > 0)
-                .map(status -> status + "=" + count(status)).toList();
+        return facts + " "
+                + java.util.Arrays.stream(StepStatus.values())
+                        .filter(status -> count(status) > 0)
+                        .map(status -> status + "=" + count(status))
+                        .toList();
     }
 }

@@ -15,8 +15,8 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Decides what happens next, from the state alone: the same state gives the same commands in the same order. Whoever obeys
- * folds what came of it (a probing, skipped, cancelled, ended event) before asking again.
+ * Decides what happens next, from the state alone: the same state gives the same commands in the same order. Whoever
+ * obeys folds what came of it (a probing, skipped, cancelled, ended event) before asking again.
  */
 public final class Scheduler {
     private final Plan plan;

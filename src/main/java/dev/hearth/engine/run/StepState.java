@@ -33,7 +33,16 @@ public record StepState(
 
     /** Before anything happened. */
     static final StepState NEW = new StepState(
-            StepStatus.WAITING, new Work(0, "", List.of(), false, ""), new Progress(0, ""), new Poll(0, "", "", Duration.ZERO), "", null, null, null, null, 0);
+            StepStatus.WAITING,
+            new Work(0, "", List.of(), false, ""),
+            new Progress(0, ""),
+            new Poll(0, "", "", Duration.ZERO),
+            "",
+            null,
+            null,
+            null,
+            null,
+            0);
 
     /**
      * @param attempt of the act, from 1; 0 before it
@@ -55,7 +64,12 @@ public record StepState(
      * @param answer what it last said
      * @param suspect what seemed to hinder it then; null when nothing did
      */
-    public record Poll(int looks, String polled, String answer, Duration waited, @Nullable Problem suspect) {
+    public record Poll(
+            int looks,
+            String polled,
+            String answer,
+            Duration waited,
+            @Nullable Problem suspect) {
         public Poll(int looks, String polled, String answer, Duration waited) {
             this(looks, polled, answer, waited, null);
         }
@@ -98,13 +112,19 @@ public record StepState(
             return this;
         }
         return switch (event) {
-            case Event.StepProbing e -> new StepState(StepStatus.PROBING, work, progress, poll, evidence, null, null, at, null, share);
-            case Event.StepActing e -> with(StepStatus.ACTING).with(new Work(e.attempt(), e.why(), e.changes(), false, "")).with(new Progress(0, ""));
-            case Event.StepProgress e -> with(new Progress(e.fraction(), e.note())).atLeast((int) (800 * e.fraction()));
+            case Event.StepProbing e ->
+                new StepState(StepStatus.PROBING, work, progress, poll, evidence, null, null, at, null, share);
+            case Event.StepActing e ->
+                with(StepStatus.ACTING)
+                        .with(new Work(e.attempt(), e.why(), e.changes(), false, ""))
+                        .with(new Progress(0, ""));
+            case Event.StepProgress e ->
+                with(new Progress(e.fraction(), e.note())).atLeast((int) (800 * e.fraction()));
             case Event.StepVerifying e -> waiting(e, usually);
             case Event.StepSatisfied e -> end(StepStatus.SATISFIED, at).because(e.evidence());
             case Event.StepDone e -> end(StepStatus.DONE, at).because(e.evidence());
-            case Event.StepWouldAct e -> end(StepStatus.NEEDED, at).with(new Work(0, e.why(), e.changes(), e.drifted(), ""));
+            case Event.StepWouldAct e ->
+                end(StepStatus.NEEDED, at).with(new Work(0, e.why(), e.changes(), e.drifted(), ""));
             case Event.StepUnknown e -> end(StepStatus.NEEDED, at).with(new Work(0, "", e.changes(), false, e.after()));
             case Event.StepFailed e -> end(StepStatus.FAILED, at).blaming(e.problem(), null);
             case Event.StepSkipped e -> end(StepStatus.SKIPPED, at).blaming(null, e.by());
@@ -115,8 +135,16 @@ public record StepState(
     /** A wait for the first look stays PROBING: nothing was done yet. */
     private StepState waiting(Event.StepVerifying e, Duration usually) {
         StepState waits = new StepState(
-                status == StepStatus.ACTING ? StepStatus.VERIFYING : status, work, progress, new Poll(e.attempt(), e.polled(), e.answer(), e.waited(), e.suspect()),
-                evidence, failure, skipper, started, ended, share);
+                status == StepStatus.ACTING ? StepStatus.VERIFYING : status,
+                work,
+                progress,
+                new Poll(e.attempt(), e.polled(), e.answer(), e.waited(), e.suspect()),
+                evidence,
+                failure,
+                skipper,
+                started,
+                ended,
+                share);
         if (waits.status != StepStatus.VERIFYING) {
             return waits;
         }
@@ -150,6 +178,7 @@ public record StepState(
     }
 
     private StepState atLeast(int thousandths) {
-        return new StepState(status, work, progress, poll, evidence, failure, skipper, started, ended, Math.max(share, thousandths));
+        return new StepState(
+                status, work, progress, poll, evidence, failure, skipper, started, ended, Math.max(share, thousandths));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What happens: sealed events, the fold over them, and a pure scheduler. No clock, no thread, no file. Tested on random graphs.
+ * What happens: sealed events, the fold over them, and a pure scheduler. No clock, no thread, no file. Tested on random
+ * graphs.
  */
 @NullMarked
 package dev.hearth.engine.run;

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The kernel's command line as a Raspberry Pi's firmware has it in cmdline.txt: one line, and nothing after its end counts. Words are separated by
- * blanks; a quoted value may have blanks in it (kernel documentation, admin-guide/kernel-parameters), and what follows a word {@code --} is not the
- * kernel's.
+ * The kernel's command line as a Raspberry Pi's firmware has it in cmdline.txt: one line, and nothing after its end
+ * counts. Words are separated by blanks; a quoted value may have blanks in it (kernel documentation,
+ * admin-guide/kernel-parameters), and what follows a word {@code --} is not the kernel's.
  */
 record BootLine(String text) {
     private static final String END = "--";
@@ -31,7 +31,10 @@ record BootLine(String text) {
         }
         String before = line.substring(0, end).stripTrailing();
         String after = line.substring(end).strip();
-        return (before.isEmpty() ? "" : before + " ") + String.join(" ", more) + (after.isEmpty() ? "" : " " + after) + rest;
+        return (before.isEmpty() ? "" : before + " ")
+                + String.join(" ", more)
+                + (after.isEmpty() ? "" : " " + after)
+                + rest;
     }
 
     boolean empty() {

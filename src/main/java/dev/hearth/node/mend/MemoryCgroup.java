@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A Raspberry Pi starts without the memory controller unless its kernel is told otherwise (k3s documentation, "Requirements: Raspberry Pi"). Only
- * what is missing is added to the one line, a copy of the file is left beside it, and the machine is restarted; never one that runs k3s.
+ * A Raspberry Pi starts without the memory controller unless its kernel is told otherwise (k3s documentation,
+ * "Requirements: Raspberry Pi"). Only what is missing is added to the one line, a copy of the file is left beside it,
+ * and the machine is restarted; never one that runs k3s.
  */
 final class MemoryCgroup implements Mending {
     static final List<String> WORDS = List.of("cgroup_memory=1", "cgroup_enable=memory");
@@ -26,11 +27,14 @@ final class MemoryCgroup implements Mending {
     @Override
     public Cure judge(ClusterSpec spec, NodeSpec node, Survey said) {
         List<String> there = List.of(said.one("cgroup.controllers").orElse("").split(" +"));
-        List<String> lacks = NEEDED.stream().filter(controller -> !there.contains(controller)).toList();
+        List<String> lacks = NEEDED.stream()
+                .filter(controller -> !there.contains(controller))
+                .toList();
         if (!lacks.contains("memory")) {
             return new Cure.Well("memory in cgroup.controllers");
         }
-        Optional<BootLine> file = said.one("boot.text").flatMap(MemoryCgroup::decoded).filter(line -> !line.empty());
+        Optional<BootLine> file =
+                said.one("boot.text").flatMap(MemoryCgroup::decoded).filter(line -> !line.empty());
         if (file.isEmpty() || lacks.size() > 1) {
             return beyond(ProblemCode.MEND_NO_BOOT_FILE, node, String.join(", ", lacks));
         }
@@ -48,7 +52,9 @@ final class MemoryCgroup implements Mending {
             String copy = path + ".hearth-" + said.one("boot.date").orElse("copy");
             Secret text = Secret.of(file.get().with(missing));
             deeds.add(new Cure.Deed(MendCommands.copy(path, copy), "cp -p " + path + " " + copy));
-            deeds.add(new Cure.Deed(NodeCommands.writeFile(path, said.one("boot.mode").orElse("755"), text), path + ": + " + String.join(" ", missing)));
+            deeds.add(new Cure.Deed(
+                    NodeCommands.writeFile(path, said.one("boot.mode").orElse("755"), text),
+                    path + ": + " + String.join(" ", missing)));
         }
         deeds.add(new Cure.Deed(MendCommands.reboot(), "systemctl reboot"));
         return new Cure.Ill("cgroup.controllers without memory", deeds);

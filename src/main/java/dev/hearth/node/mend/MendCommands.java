@@ -35,9 +35,9 @@ final class MendCommands {
         return RemoteCommand.of("set-ntp", "timedatectl", "set-ntp", "true").asRoot();
     }
 
-
     /** @param address with its prefix, as {@code 192.168.5.200/32} */
     static RemoteCommand dropAddress(String address, String networkInterface) {
-        return RemoteCommand.of("drop-address", "ip", "addr", "del", address, "dev", networkInterface).asRoot();
+        return RemoteCommand.of("drop-address", "ip", "addr", "del", address, "dev", networkInterface)
+                .asRoot();
     }
 }

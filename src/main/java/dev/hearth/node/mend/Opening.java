@@ -19,15 +19,20 @@ import java.util.Optional;
  * @param protocol {@code tcp} or {@code udp}; empty for both
  */
 record Opening(Cidr from, Optional<String> ports, Optional<String> protocol) {
-    /** What a node has to let in: pods and Services, the API from the LAN, and of each other node the ports that it needs. */
+    /**
+     * What a node has to let in: pods and Services, the API from the LAN, and of each other node the ports that it
+     * needs.
+     */
     static List<Opening> of(ClusterSpec spec, NodeSpec node) {
-        List<Opening> all = new ArrayList<>(List.of(new Opening(AddressPlan.PODS, Optional.empty(), Optional.empty()),
+        List<Opening> all = new ArrayList<>(List.of(
+                new Opening(AddressPlan.PODS, Optional.empty(), Optional.empty()),
                 new Opening(AddressPlan.SERVICES, Optional.empty(), Optional.empty())));
         boolean server = node.role() == Role.SERVER;
         if (server) {
             all.add(new Opening(spec.addresses().lan().subnet(), "6443", "tcp"));
         }
-        for (NodeSpec other : spec.nodes().stream().filter(each -> !each.equals(node)).toList()) {
+        for (NodeSpec other :
+                spec.nodes().stream().filter(each -> !each.equals(node)).toList()) {
             Cidr from = one(other.address());
             if (server && other.role() == Role.SERVER) {
                 all.add(new Opening(from, "2379:2380", "tcp"));

@@ -6,8 +6,8 @@ import dev.hearth.node.Survey;
 import java.util.List;
 
 /**
- * The firewall rules that Hearth made itself, and that nobody needs any more. Those of firewalld bear no name: nobody can tell whose they are, and
- * they stay.
+ * The firewall rules that Hearth made itself, and that nobody needs any more. Those of firewalld bear no name: nobody
+ * can tell whose they are, and they stay.
  */
 public final class OwnRules {
     private OwnRules() {}

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * systemd-timedated knows which programs that keep the time are installed (CanNTP), switches on the first of them (NTP), and says
- * whether the clock is right (NTPSynchronized; org.freedesktop.timedate1(5)).
+ * systemd-timedated knows which programs that keep the time are installed (CanNTP), switches on the first of them
+ * (NTP), and says whether the clock is right (NTPSynchronized; org.freedesktop.timedate1(5)).
  */
 final class TimeSync implements Mending {
     @Override
@@ -23,7 +23,9 @@ final class TimeSync implements Mending {
             return new Cure.Beyond(Problem.blocking(ProblemCode.MEND_NO_TIME_SERVICE, Map.of("node", node.name())));
         }
         return yes(said, "time.ntp")
-                ? new Cure.Settling("NTP=yes NTPSynchronized=no", Problem.blocking(ProblemCode.MEND_TIME_UNSYNCED, Map.of("node", node.name())))
+                ? new Cure.Settling(
+                        "NTP=yes NTPSynchronized=no",
+                        Problem.blocking(ProblemCode.MEND_TIME_UNSYNCED, Map.of("node", node.name())))
                 : new Cure.Ill("NTP=no NTPSynchronized=no", List.of(Cure.Deed.of(MendCommands.setNtp())));
     }
 

@@ -22,13 +22,21 @@ final class ApiAddress {
     private ApiAddress() {}
 
     /**
-     * What the nodes joined by, when it still answers: another load balancer's address, or a server's own. Otherwise that of the server asked.
+     * What the nodes joined by, when it still answers: another load balancer's address, or a server's own. Otherwise
+     * that of the server asked.
      *
      * @param lan where a plan can have it
      */
-    static Ipv4 used(ClusterObjects objects, Optional<Cidr> lan, Ipv4 asked, ClusterApis apis, Secret kubeconfig) throws ProblemException, InterruptedException {
-        List<Ipv4> joined = objects.list("v1", "Node", "", "").stream().flatMap(node -> NodeObjects.joined(node).stream()).map(URL::matcher).filter(Matcher::matches)
-                .flatMap(url -> Ipv4.parse(url.group(1)).stream()).filter(address -> lan.filter(cidr -> cidr.contains(address)).isPresent()).distinct().toList();
+    static Ipv4 used(ClusterObjects objects, Optional<Cidr> lan, Ipv4 asked, ClusterApis apis, Secret kubeconfig)
+            throws ProblemException, InterruptedException {
+        List<Ipv4> joined = objects.list("v1", "Node", "", "").stream()
+                .flatMap(node -> NodeObjects.joined(node).stream())
+                .map(URL::matcher)
+                .filter(Matcher::matches)
+                .flatMap(url -> Ipv4.parse(url.group(1)).stream())
+                .filter(address -> lan.filter(cidr -> cidr.contains(address)).isPresent())
+                .distinct()
+                .toList();
         for (Ipv4 address : joined) {
             if (answers(address, apis, kubeconfig)) {
                 return address;
@@ -39,11 +47,15 @@ final class ApiAddress {
 
     /** Of a cluster that Hearth built and that lost its kube-vip: the first name in the certificate of each server. */
     static Optional<Ipv4> planned(ClusterObjects objects) throws ProblemException, InterruptedException {
-        return objects.list("v1", "Node", "", "").stream().flatMap(ApiAddress::names).findFirst();
+        return objects.list("v1", "Node", "", "").stream()
+                .flatMap(ApiAddress::names)
+                .findFirst();
     }
 
     private static Stream<Ipv4> names(LiveObject node) {
-        return NodeObjects.flags(node).stream().flatMap(flags -> flags.values().getOrDefault("tls-san", List.of()).stream().limit(1))
+        return NodeObjects.flags(node).stream()
+                .flatMap(flags -> flags.values().getOrDefault("tls-san", List.of()).stream()
+                        .limit(1))
                 .flatMap(name -> Ipv4.parse(name).stream());
     }
 

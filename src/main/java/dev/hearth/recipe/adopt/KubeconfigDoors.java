@@ -16,12 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The servers of a cluster, as its API names them to who has a kubeconfig. By one of them the rest is looked at over SSH. */
+/**
+ * The servers of a cluster, as its API names them to who has a kubeconfig. By one of them the rest is looked at over
+ * SSH.
+ */
 public final class KubeconfigDoors {
     /** Of k3s's API (docs.k3s.io, requirements). */
     private static final int PORT = 6443;
-    /** The first byte of this computer's own addresses (RFC 1122, 3.2.1.3): k3s writes 127.0.0.1 into the file that is for root there. */
+    /**
+     * The first byte of this computer's own addresses (RFC 1122, 3.2.1.3): k3s writes 127.0.0.1 into the file that is
+     * for root there.
+     */
     private static final int LOOPBACK = 127;
+
     private final ClusterApis apis;
     private final Network network;
 
@@ -43,9 +50,13 @@ public final class KubeconfigDoors {
         } catch (ProblemException e) {
             throw new ProblemException(unusable(source, e.problem().detail()), e);
         }
-        Ipv4 address = address(server).orElseThrow(() -> unusable(source, "server " + server).asException());
-        List<ClusterDraft.Node> servers = apis.open(address.toString(), kubeconfig).nodes().stream().filter(AdoptionLook::server)
-                .sorted(Comparator.comparing((NodeStatus node) -> !node.ready()).thenComparing(NodeStatus::name)).map(node -> AdoptionLook.node(node, true)).toList();
+        Ipv4 address = address(server)
+                .orElseThrow(() -> unusable(source, "server " + server).asException());
+        List<ClusterDraft.Node> servers = apis.open(address.toString(), kubeconfig).nodes().stream()
+                .filter(AdoptionLook::server)
+                .sorted(Comparator.comparing((NodeStatus node) -> !node.ready()).thenComparing(NodeStatus::name))
+                .map(node -> AdoptionLook.node(node, true))
+                .toList();
         if (servers.isEmpty()) {
             throw unusable(source, "control-plane: 0 nodes").asException();
         }
@@ -64,7 +75,8 @@ public final class KubeconfigDoors {
             return Optional.empty();
         }
         Optional<Ipv4> written = Ipv4.parse(uri.getHost());
-        return (written.isPresent() ? written : network.resolve(uri.getHost())).filter(address -> address.bits() >>> 24 != LOOPBACK);
+        return (written.isPresent() ? written : network.resolve(uri.getHost()))
+                .filter(address -> address.bits() >>> 24 != LOOPBACK);
     }
 
     private static Problem unusable(String source, String found) {

@@ -28,6 +28,7 @@ record Traces(Optional<Ipv4> vip, List<String> pools, Optional<Ipv4> ingress, Li
     private static final String KUBE_SYSTEM = "kube-system";
     /** What k3s brings itself. */
     private static final Set<String> OF_K3S = Set.of("coredns", "local-path-provisioner", "metrics-server");
+
     private static final Set<String> ADDRESS = Set.of("address", "vip_address");
 
     Traces {
@@ -58,22 +59,32 @@ record Traces(Optional<Ipv4> vip, List<String> pools, Optional<Ipv4> ingress, Li
 
     /** Of a DaemonSet, or of pods that are static (kube-vip's documentation, "Flags and environment variables"). */
     private static Optional<Ipv4> vip(ClusterObjects objects) throws ProblemException, InterruptedException {
-        return Stream.concat(objects.list("v1", "Pod", KUBE_SYSTEM, "").stream().flatMap(pod -> pod.items("spec", "containers").stream()),
+        return Stream.concat(
+                        objects.list("v1", "Pod", KUBE_SYSTEM, "").stream()
+                                .flatMap(pod -> pod.items("spec", "containers").stream()),
                         objects.list("apps/v1", "DaemonSet", KUBE_SYSTEM, "").stream()
                                 .flatMap(daemons -> daemons.items("spec", "template", "spec", "containers").stream()))
-                .filter(container -> container.text("image").filter(image -> image.contains("kube-vip")).isPresent())
+                .filter(container -> container
+                        .text("image")
+                        .filter(image -> image.contains("kube-vip"))
+                        .isPresent())
                 .flatMap(container -> container.items("env").stream())
-                .filter(variable -> variable.text("name").filter(ADDRESS::contains).isPresent())
+                .filter(variable ->
+                        variable.text("name").filter(ADDRESS::contains).isPresent())
                 .flatMap(variable -> variable.text("value").flatMap(Ipv4::parse).stream())
                 .findFirst();
     }
 
     private static Optional<Ipv4> ingress(ClusterObjects objects) throws ProblemException, InterruptedException {
         List<LiveObject> services = objects.list("v1", "Service", "", "").stream()
-                .filter(service -> service.text("spec", "type").filter("LoadBalancer"::equals).isPresent())
+                .filter(service -> service.text("spec", "type")
+                        .filter("LoadBalancer"::equals)
+                        .isPresent())
                 .filter(service -> service.items("spec", "ports").stream().anyMatch(port -> port.number("port") == 443))
                 .toList();
-        return Stream.concat(services.stream().filter(service -> service.ref().name().contains("traefik")), services.stream())
+        return Stream.concat(
+                        services.stream().filter(service -> service.ref().name().contains("traefik")),
+                        services.stream())
                 .flatMap(service -> service.items("status", "loadBalancer", "ingress").stream())
                 .flatMap(given -> given.text("ip").flatMap(Ipv4::parse).stream())
                 .findFirst();
@@ -82,15 +93,23 @@ record Traces(Optional<Ipv4> vip, List<String> pools, Optional<Ipv4> ingress, Li
     /** A server's command line and files together, as k3s has written them down: without secrets. */
     private static Optional<String> settings(LiveObject node) {
         return NodeObjects.flags(node).map(flags -> {
-            Map<String, List<String>> shown = new TreeMap<>(flags.without(Set.of("token", "agent-token", "server", "cluster-init")).values());
+            Map<String, List<String>> shown =
+                    new TreeMap<>(flags.without(Set.of("token", "agent-token", "server", "cluster-init"))
+                            .values());
             return "Node " + node.ref().name() + ": "
-                    + String.join(", ", shown.entrySet().stream().map(flag -> flag.getKey() + " " + String.join(" ", flag.getValue())).toList());
+                    + String.join(
+                            ", ",
+                            shown.entrySet().stream()
+                                    .map(flag -> flag.getKey() + " " + String.join(" ", flag.getValue()))
+                                    .toList());
         });
     }
 
     private static String images(LiveObject workload) {
-        List<String> images = workload.items("spec", "template", "spec", "containers").stream().flatMap(container -> container.text("image").stream())
-                .distinct().toList();
+        List<String> images = workload.items("spec", "template", "spec", "containers").stream()
+                .flatMap(container -> container.text("image").stream())
+                .distinct()
+                .toList();
         return images.isEmpty() ? "" : " (" + String.join(", ", images) + ")";
     }
 }

@@ -22,10 +22,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes the password that Argo CD made for admin out of the cluster, where everybody who may read Secrets of the namespace would find
- * it. It is saved on the desktop before it is removed there, so that a run which ends in between loses nothing: 0600 in the cluster's
- * folder, beside a kubeconfig that may do more. The file goes when its owner has taken the password over; a password that its owner has
- * changed leaves no Secret, and so nothing to do.
+ * Takes the password that Argo CD made for admin out of the cluster, where everybody who may read Secrets of the
+ * namespace would find it. It is saved on the desktop before it is removed there, so that a run which ends in between
+ * loses nothing: 0600 in the cluster's folder, beside a kubeconfig that may do more. The file goes when its owner has
+ * taken the password over; a password that its owner has changed leaves no Secret, and so nothing to do.
  */
 final class AdminPasswordStep implements Step {
     private final StepInfo info;
@@ -47,7 +47,8 @@ final class AdminPasswordStep implements Step {
 
     @Override
     public List<Change> foreseen() {
-        return List.of(new Change(Change.Verb.WRITE, String.valueOf(file.path().getFileName()), "desktop"),
+        return List.of(
+                new Change(Change.Verb.WRITE, String.valueOf(file.path().getFileName()), "desktop"),
                 new Change(Change.Verb.REMOVE, ArgoCd.INITIAL_PASSWORD.toString(), "cluster"));
     }
 
@@ -59,8 +60,11 @@ final class AdminPasswordStep implements Step {
         // Argo CD makes it when it begins: absent before that says nothing.
         context.rely(PlatformIds.ARGO_CD);
         Optional<Secret> saved = file.read();
-        return new Probe.Satisfied(saved.map(password -> Outputs.of(PlatformKeys.ADMIN_PASSWORD, password)).orElse(Outputs.none()),
-                ArgoCd.INITIAL_PASSWORD + " removed" + (saved.isPresent() ? ", saved in " + file.path().getFileName() : ""));
+        return new Probe.Satisfied(
+                saved.map(password -> Outputs.of(PlatformKeys.ADMIN_PASSWORD, password))
+                        .orElse(Outputs.none()),
+                ArgoCd.INITIAL_PASSWORD + " removed"
+                        + (saved.isPresent() ? ", saved in " + file.path().getFileName() : ""));
     }
 
     @Override

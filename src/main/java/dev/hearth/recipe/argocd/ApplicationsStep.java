@@ -26,13 +26,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The Applications, which sync only when told to, and Argo CD's own answer that nothing differs between Git and the cluster. Its mark of
- * tracking is put on every object first: without it, each would differ by that mark alone, and a real difference would be hidden.
- * Later on it takes away what the repository has no longer: Argo CD does not prune by itself ({@link GitTree#application}).
+ * The Applications, which sync only when told to, and Argo CD's own answer that nothing differs between Git and the
+ * cluster. Its mark of tracking is put on every object first: without it, each would differ by that mark alone, and a
+ * real difference would be hidden. Later on it takes away what the repository has no longer: Argo CD does not prune by
+ * itself ({@link GitTree#application}).
  */
 final class ApplicationsStep implements Step {
     /** Argo CD looks again whenever an object changes; a difference that is there for so long stays. */
     private static final Duration SETTLED = Duration.ofSeconds(45);
+
     private final StepInfo info;
     private final TreeSource source;
 
@@ -56,7 +58,10 @@ final class ApplicationsStep implements Step {
         for (GitTree.Part part : tree.parts()) {
             Optional<Followed> found = find(source.api(context), part.name());
             if (found.filter(each -> each.of(tree.url(), tree.branch())).isEmpty()) {
-                changes.add(new Change(found.isPresent() ? Change.Verb.CHANGE : Change.Verb.CREATE, ArgoCd.application(part.name()).toString(), "cluster"));
+                changes.add(new Change(
+                        found.isPresent() ? Change.Verb.CHANGE : Change.Verb.CREATE,
+                        ArgoCd.application(part.name()).toString(),
+                        "cluster"));
             } else if (found.get().automatic()) {
                 automatic++;
                 dropped.addAll(found.get().dropped(part));
@@ -67,25 +72,39 @@ final class ApplicationsStep implements Step {
         if (!changes.isEmpty()) {
             return new Probe.Needed(changes.size() + " Applications", changes);
         }
-        List<Change> leaving = Leaving.of(dropped, source.api(context).objects(), source.upkeep()).changes();
+        List<Change> leaving = Leaving.of(dropped, source.api(context).objects(), source.upkeep())
+                .changes();
         if (!leaving.isEmpty()) {
             return new Probe.Needed(leaving.size() + " objects that the repository has no longer", leaving);
         }
         // What differs because its owner changed it in Git comes with the hand-over.
-        boolean differ = waiting.stream().anyMatch(found -> !found.outOfSync(Set.of()).isEmpty());
+        boolean differ =
+                waiting.stream().anyMatch(found -> !found.outOfSync(Set.of()).isEmpty());
         Set<ObjectRef> theirs = differ ? source.theirs(tree) : Set.of();
-        int kept = waiting.stream().filter(found -> found.synced(theirs)).mapToInt(found -> found.outOfSync(Set.of()).size()).sum();
+        int kept = waiting.stream()
+                .filter(found -> found.synced(theirs))
+                .mapToInt(found -> found.outOfSync(Set.of()).size())
+                .sum();
         waiting.removeIf(found -> found.synced(theirs));
         if (context.acted()) {
-            Optional<Problem> problem = waiting.stream().filter(ApplicationsStep::settled).map(found -> problem(found, theirs)).flatMap(Optional::stream).findFirst();
+            Optional<Problem> problem = waiting.stream()
+                    .filter(ApplicationsStep::settled)
+                    .map(found -> problem(found, theirs))
+                    .flatMap(Optional::stream)
+                    .findFirst();
             if (problem.isPresent()) {
                 return new Probe.Impossible(problem.get());
             }
         }
-        String words = waiting.stream().map(Followed::words).reduce((all, next) -> all + "; " + next).orElse("");
+        String words = waiting.stream()
+                .map(Followed::words)
+                .reduce((all, next) -> all + "; " + next)
+                .orElse("");
         return waiting.isEmpty()
-                ? Probe.satisfied(tree.parts().size() + " Applications Synced" + (kept > 0 ? ", " + kept + " to be as in Git"
-                        : automatic > 0 ? ", " + automatic + " of them handed over" : ", no difference"))
+                ? Probe.satisfied(tree.parts().size() + " Applications Synced"
+                        + (kept > 0
+                                ? ", " + kept + " to be as in Git"
+                                : automatic > 0 ? ", " + automatic + " of them handed over" : ", no difference"))
                 : Probe.needed(words);
     }
 
@@ -96,19 +115,25 @@ final class ApplicationsStep implements Step {
         forgetOthers(tree, api, context);
         List<ObjectRef> dropped = new ArrayList<>();
         for (GitTree.Part part : tree.parts()) {
-            Optional<Followed> automatic = find(api, part.name()).filter(found -> found.of(tree.url(), tree.branch())).filter(Followed::automatic);
+            Optional<Followed> automatic = find(api, part.name())
+                    .filter(found -> found.of(tree.url(), tree.branch()))
+                    .filter(Followed::automatic);
             if (automatic.isPresent()) {
                 dropped.addAll(automatic.get().dropped(part));
             } else {
                 SideBySide.all(part.manifests(), manifest -> {
                     // its owner may have removed it
                     if (api.objects().get(manifest.ref()).isPresent()) {
-                        api.objects().annotate(manifest.ref(), Map.of(GitTree.TRACKED, GitTree.trackingId(part, manifest.ref())));
+                        api.objects()
+                                .annotate(
+                                        manifest.ref(),
+                                        Map.of(GitTree.TRACKED, GitTree.trackingId(part, manifest.ref())));
                     }
                     return manifest;
                 });
                 Manifest application = tree.application(part, false);
-                context.log("apply " + application.ref() + " for " + part.manifests().size() + " objects");
+                context.log("apply " + application.ref() + " for "
+                        + part.manifests().size() + " objects");
                 api.apply(application);
                 refresh(api, part.name());
             }
@@ -117,14 +142,18 @@ final class ApplicationsStep implements Step {
     }
 
     /**
-     * Applications that follow another place, and its credential; the root first, for it would set the others back. What they follow stays, for none
-     * has a finalizer; and the new ones begin without automatic sync, which a changed one would keep as far as Argo CD itself had set it.
+     * Applications that follow another place, and its credential; the root first, for it would set the others back.
+     * What they follow stays, for none has a finalizer; and the new ones begin without automatic sync, which a changed
+     * one would keep as far as Argo CD itself had set it.
      */
-    private static void forgetOthers(GitTree tree, ClusterApi api, StepContext context) throws ProblemException, InterruptedException {
+    private static void forgetOthers(GitTree tree, ClusterApi api, StepContext context)
+            throws ProblemException, InterruptedException {
         List<String> names = new ArrayList<>(List.of(GitTree.ROOT));
         tree.parts().forEach(part -> names.add(part.name()));
         for (String name : names) {
-            if (find(api, name).filter(found -> !found.of(tree.url(), tree.branch())).isPresent()) {
+            if (find(api, name)
+                    .filter(found -> !found.of(tree.url(), tree.branch()))
+                    .isPresent()) {
                 context.log("remove " + ArgoCd.application(name) + ", which follows another place");
                 api.objects().delete(ArgoCd.application(name));
             }
@@ -150,14 +179,22 @@ final class ApplicationsStep implements Step {
     private static boolean settled(Followed followed) {
         LiveObject application = followed.application();
         Optional<Instant> compared = application.text("status", "reconciledAt").map(Instant::parse);
-        return compared.isPresent() && application.created().filter(made -> made.plus(SETTLED).isBefore(compared.get())).isPresent();
+        return compared.isPresent()
+                && application
+                        .created()
+                        .filter(made -> made.plus(SETTLED).isBefore(compared.get()))
+                        .isPresent();
     }
 
     private static Optional<Problem> problem(Followed followed, Set<ObjectRef> theirs) {
         Optional<Problem> unread = followed.trouble()
-                .map(message -> Problem.blocking(ProblemCode.ARGO_CANNOT_COMPARE, Map.of("application", followed.name())).detail(message));
+                .map(message -> Problem.blocking(
+                                ProblemCode.ARGO_CANNOT_COMPARE, Map.of("application", followed.name()))
+                        .detail(message));
         return unread.or(() -> followed.outOfSync(theirs).isEmpty()
                 ? Optional.empty()
-                : Optional.of(Problem.blocking(ProblemCode.ARGO_OUT_OF_SYNC, Map.of("objects", String.join(", ", followed.outOfSync(theirs))))));
+                : Optional.of(Problem.blocking(
+                        ProblemCode.ARGO_OUT_OF_SYNC,
+                        Map.of("objects", String.join(", ", followed.outOfSync(theirs))))));
     }
 }

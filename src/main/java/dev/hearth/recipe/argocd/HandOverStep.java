@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Switches automatic sync and self-healing on and lets the root follow the Applications. Nothing is pruned. What ran before is noted in
- * the cluster just before, and must be what runs after; but for what its owner changed in Git, which Argo CD brings now.
+ * Switches automatic sync and self-healing on and lets the root follow the Applications. Nothing is pruned. What ran
+ * before is noted in the cluster just before, and must be what runs after; but for what its owner changed in Git, which
+ * Argo CD brings now.
  */
 final class HandOverStep implements Step {
     private final StepInfo info;
@@ -46,8 +47,12 @@ final class HandOverStep implements Step {
         int arrived = 0;
         for (String name : names(tree)) {
             Optional<Followed> found = ApplicationsStep.find(api, name);
-            if (found.filter(each -> each.automatic() && each.of(tree.url(), tree.branch())).isEmpty()) {
-                changes.add(new Change(found.isPresent() ? Change.Verb.CHANGE : Change.Verb.CREATE, ArgoCd.application(name).toString(), "cluster"));
+            if (found.filter(each -> each.automatic() && each.of(tree.url(), tree.branch()))
+                    .isEmpty()) {
+                changes.add(new Change(
+                        found.isPresent() ? Change.Verb.CHANGE : Change.Verb.CREATE,
+                        ArgoCd.application(name).toString(),
+                        "cluster"));
             } else if (found.get().synced(Set.of()) && found.get().healthy()) {
                 arrived++;
             } else if (ArgoCd.automatic(found.get().application())) {
@@ -61,7 +66,8 @@ final class HandOverStep implements Step {
         if (context.acted()) {
             List<String> restarted = before.changed(PodsBefore.now(api, namespaces(tree)));
             if (!restarted.isEmpty()) {
-                return new Probe.Impossible(Problem.blocking(ProblemCode.ARGO_RESTARTED, Map.of("pods", String.join(", ", restarted))));
+                return new Probe.Impossible(
+                        Problem.blocking(ProblemCode.ARGO_RESTARTED, Map.of("pods", String.join(", ", restarted))));
             }
         }
         return waiting.isEmpty()
@@ -74,7 +80,9 @@ final class HandOverStep implements Step {
     public void act(StepContext context) throws ProblemException, InterruptedException {
         GitTree tree = source.tree(context);
         ClusterApi api = source.api(context);
-        api.apply(PodsBefore.now(api, namespaces(tree)).without(source.theirs(tree), api).manifest());
+        api.apply(PodsBefore.now(api, namespaces(tree))
+                .without(source.theirs(tree), api)
+                .manifest());
         for (GitTree.Part part : tree.parts()) {
             api.apply(tree.application(part, true));
         }
@@ -84,7 +92,8 @@ final class HandOverStep implements Step {
     }
 
     private static List<String> names(GitTree tree) {
-        List<String> names = new ArrayList<>(tree.parts().stream().map(GitTree.Part::name).toList());
+        List<String> names =
+                new ArrayList<>(tree.parts().stream().map(GitTree.Part::name).toList());
         names.add(GitTree.ROOT);
         return names;
     }

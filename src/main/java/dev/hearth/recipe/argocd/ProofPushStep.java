@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A ConfigMap that is pushed arrives in the cluster, and goes again. Once is enough: the commit that proved it is noted at the root
- * Application. A run that ended in between leaves at most the ConfigMap, and the next one begins anew. This is the first time that Argo CD syncs by
- * itself: each component's steps must still find what they made.
+ * A ConfigMap that is pushed arrives in the cluster, and goes again. Once is enough: the commit that proved it is noted
+ * at the root Application. A run that ended in between leaves at most the ConfigMap, and the next one begins anew. This
+ * is the first time that Argo CD syncs by itself: each component's steps must still find what they made.
  */
 final class ProofPushStep implements Step {
     private static final String PROVED = "hearth.dev/proved-by";
@@ -50,12 +50,16 @@ final class ProofPushStep implements Step {
 
     @Override
     public List<Change> foreseen() {
-        return List.of(new Change(Change.Verb.CREATE, PROOF.toString(), "cluster"), new Change(Change.Verb.REMOVE, PROOF.toString(), "cluster"));
+        return List.of(
+                new Change(Change.Verb.CREATE, PROOF.toString(), "cluster"),
+                new Change(Change.Verb.REMOVE, PROOF.toString(), "cluster"));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
-        Optional<String> proved = source.api(context).objects().get(ArgoCd.application(GitTree.ROOT))
+        Optional<String> proved = source.api(context)
+                .objects()
+                .get(ArgoCd.application(GitTree.ROOT))
                 .map(root -> root.texts("metadata", "annotations").get(PROVED));
         if (proved.isPresent() && context.acted()) {
             // It also notes what Argo CD wrote into the objects, so that the next look need not compare them anew.
@@ -64,7 +68,8 @@ final class ProofPushStep implements Step {
                 return Probe.needed(String.join("; ", undone));
             }
         }
-        return proved.map(commit -> Probe.satisfied("commit " + commit + " arrived")).orElseGet(() -> new Probe.Needed("0 pushes arrived", foreseen()));
+        return proved.map(commit -> Probe.satisfied("commit " + commit + " arrived"))
+                .orElseGet(() -> new Probe.Needed("0 pushes arrived", foreseen()));
     }
 
     @Override
@@ -74,13 +79,31 @@ final class ProofPushStep implements Step {
         Manifest proof = ArgoCd.note(PROOF, Map.of("proof", value));
         String path = GitTree.path(APPLICATION, PROOF);
         try (GitRemote git = repository.open()) {
-            String pushed = git.commit(repository.branch(), Map.of(path, proof.yaml()), List.of(), "Prove that a push arrives in the cluster");
+            String pushed = git.commit(
+                    repository.branch(),
+                    Map.of(path, proof.yaml()),
+                    List.of(),
+                    "Prove that a push arrives in the cluster");
             context.log("commit " + pushed);
-            arrives(context, api, 0, found -> found.flatMap(map -> map.text("data", "proof")).filter(value::equals).isPresent(), PROOF);
+            arrives(
+                    context,
+                    api,
+                    0,
+                    found -> found.flatMap(map -> map.text("data", "proof"))
+                            .filter(value::equals)
+                            .isPresent(),
+                    PROOF);
             String removed = git.commit(repository.branch(), Map.of(), List.of(path), "Take the proof away again");
             context.log("commit " + removed);
             // deleted before Argo CD knows that it is gone, it would be healed
-            arrives(context, api, LOOKS, found -> found.map(Followed::new).filter(each -> each.revision().equals(removed)).isPresent(), ArgoCd.application(APPLICATION));
+            arrives(
+                    context,
+                    api,
+                    LOOKS,
+                    found -> found.map(Followed::new)
+                            .filter(each -> each.revision().equals(removed))
+                            .isPresent(),
+                    ArgoCd.application(APPLICATION));
             api.objects().delete(PROOF);
             api.objects().annotate(ArgoCd.application(GitTree.ROOT), Map.of(PROVED, pushed));
         }
@@ -91,7 +114,8 @@ final class ProofPushStep implements Step {
         boolean in(Optional<LiveObject> found);
     }
 
-    private static void arrives(StepContext context, ClusterApi api, int done, Sign sign, ObjectRef at) throws ProblemException, InterruptedException {
+    private static void arrives(StepContext context, ClusterApi api, int done, Sign sign, ObjectRef at)
+            throws ProblemException, InterruptedException {
         ApplicationsStep.refresh(api, APPLICATION);
         for (int look = 0; look < LOOKS; look++) {
             if (sign.in(api.objects().get(at))) {
@@ -100,7 +124,10 @@ final class ProofPushStep implements Step {
             context.progress((double) (done + look) / (2 * LOOKS), at.toString());
             context.pause(LOOK);
         }
-        String words = ApplicationsStep.find(api, APPLICATION).map(Followed::words).orElse("");
-        throw Problem.blocking(ProblemCode.ARGO_CANNOT_COMPARE, Map.of("application", APPLICATION)).detail(words).asException();
+        String words =
+                ApplicationsStep.find(api, APPLICATION).map(Followed::words).orElse("");
+        throw Problem.blocking(ProblemCode.ARGO_CANNOT_COMPARE, Map.of("application", APPLICATION))
+                .detail(words)
+                .asException();
     }
 }

@@ -22,9 +22,13 @@ final class Readme {
         boolean own = platform.certificates() instanceof CertificateSource.PrivateCa;
         return text(platform.git() instanceof GitTarget.Folder ? "folder-readme.md" : "repository-readme.md")
                 // lines for one kind of certificates alone
-                .replaceAll(own ? "\\{acme}.*\n" : "\\{ca}.*\n", "").replaceAll("\\{(acme|ca)}", "")
-                .replace("{cluster}", spec.name()).replace("{domain}", platform.domain()).replace("{argocd}", "https://" + platform.host(ArgoCd.HOST))
-                .replace("{issuer}", PrivateAuthority.ISSUER.name()).replace("{vip}", spec.addresses().vip().toString());
+                .replaceAll(own ? "\\{acme}.*\n" : "\\{ca}.*\n", "")
+                .replaceAll("\\{(acme|ca)}", "")
+                .replace("{cluster}", spec.name())
+                .replace("{domain}", platform.domain())
+                .replace("{argocd}", "https://" + platform.host(ArgoCd.HOST))
+                .replace("{issuer}", PrivateAuthority.ISSUER.name())
+                .replace("{vip}", spec.addresses().vip().toString());
     }
 
     private static String text(String name) {

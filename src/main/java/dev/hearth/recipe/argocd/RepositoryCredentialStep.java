@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Hands Argo CD what it reads the repository with, sealed. What tells whether there is something to do is the Secret that came of it. */
+/**
+ * Hands Argo CD what it reads the repository with, sealed. What tells whether there is something to do is the Secret
+ * that came of it.
+ */
 final class RepositoryCredentialStep implements Step {
     private final ApplyStep sealed;
     private final Repository repository;
@@ -41,7 +44,10 @@ final class RepositoryCredentialStep implements Step {
 
     @Override
     public List<Change> foreseen() {
-        return List.of(new Change(Change.Verb.CREATE, ArgoCd.repository(repository.url(), Map.of()).ref().toString(), "cluster"));
+        return List.of(new Change(
+                Change.Verb.CREATE,
+                ArgoCd.repository(repository.url(), Map.of()).ref().toString(),
+                "cluster"));
     }
 
     @Override
@@ -51,7 +57,8 @@ final class RepositoryCredentialStep implements Step {
         SealedSecret wanted = wanted(repository);
         Optional<LiveObject> secret = api.objects().get(wanted.secret());
         return secret.filter(wanted::opened).isPresent()
-                ? Probe.satisfied(wanted.secret() + " unsealed, " + String.join(" ", new java.util.TreeSet<>(wanted.data().keySet())))
+                ? Probe.satisfied(wanted.secret() + " unsealed, "
+                        + String.join(" ", new java.util.TreeSet<>(wanted.data().keySet())))
                 : sealed.probe(context);
     }
 

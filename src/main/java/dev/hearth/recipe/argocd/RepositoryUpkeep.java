@@ -47,9 +47,14 @@ final class RepositoryUpkeep implements GitUpkeep {
     public Set<ObjectRef> removed(List<ObjectRef> objects) throws ProblemException, InterruptedException {
         try (GitRemote git = repository.open()) {
             SortedMap<String, String> files = git.files(repository.branch());
-            Set<Path> gone = written(files).sums().keySet().stream().filter(path -> !files.containsKey(path)).map(path -> Path.of(path).getFileName())
+            Set<Path> gone = written(files).sums().keySet().stream()
+                    .filter(path -> !files.containsKey(path))
+                    .map(path -> Path.of(path).getFileName())
                     .collect(Collectors.toSet());
-            return objects.stream().filter(ref -> gone.contains(Path.of(GitTree.path("any", ref)).getFileName())).collect(Collectors.toSet());
+            return objects.stream()
+                    .filter(ref ->
+                            gone.contains(Path.of(GitTree.path("any", ref)).getFileName()))
+                    .collect(Collectors.toSet());
         }
     }
 
@@ -57,9 +62,14 @@ final class RepositoryUpkeep implements GitUpkeep {
     public void write(List<Tracked> objects) throws ProblemException, InterruptedException {
         try (GitRemote git = repository.open()) {
             Map<String, String> changed = objects.stream()
-                    .collect(Collectors.toMap(RepositoryUpkeep::path, each -> content(each.wanted()), (one, same) -> same, TreeMap::new));
+                    .collect(Collectors.toMap(
+                            RepositoryUpkeep::path, each -> content(each.wanted()), (one, same) -> same, TreeMap::new));
             Written written = written(git.files(repository.branch()));
-            git.commit(repository.branch(), written.with(changed), List.of(), "Change " + objects.size() + " objects as the plan of " + cluster + " says now");
+            git.commit(
+                    repository.branch(),
+                    written.with(changed),
+                    List.of(),
+                    "Change " + objects.size() + " objects as the plan of " + cluster + " says now");
         }
     }
 
@@ -77,8 +87,11 @@ final class RepositoryUpkeep implements GitUpkeep {
         try (GitRemote git = repository.open()) {
             List<String> paths = objects.stream().map(RepositoryUpkeep::path).toList();
             Written written = written(git.files(repository.branch()));
-            git.commit(repository.branch(), written.without(paths), paths, "Remove " + objects.size() + " objects that the plan of " + cluster
-                    + " does not know any more");
+            git.commit(
+                    repository.branch(),
+                    written.without(paths),
+                    paths,
+                    "Remove " + objects.size() + " objects that the plan of " + cluster + " does not know any more");
         }
     }
 
@@ -98,6 +111,9 @@ final class RepositoryUpkeep implements GitUpkeep {
     /** As the tree has it: what is sealed stands there as it is read back from the cluster. */
     private static String content(Manifest wanted) {
         boolean sealed = wanted.ref().kind().equals(SealedSecret.KIND);
-        return sealed ? GitTree.sealed(new LiveObject(wanted.ref(), Documents.content(wanted))).yaml() : wanted.yaml();
+        return sealed
+                ? GitTree.sealed(new LiveObject(wanted.ref(), Documents.content(wanted)))
+                        .yaml()
+                : wanted.yaml();
     }
 }

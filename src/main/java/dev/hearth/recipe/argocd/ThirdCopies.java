@@ -13,12 +13,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** Commits that three nodes make sense of, for the repository that the plan names: looked for, and made when somebody wants them. */
+/**
+ * Commits that three nodes make sense of, for the repository that the plan names: looked for, and made when somebody
+ * wants them.
+ */
 public final class ThirdCopies {
     private ThirdCopies() {}
 
     /** Empty with fewer than three nodes; without a repository there is Argo CD alone. */
-    public static List<MoreCopies> look(ClusterSpec spec, Outside outside) throws ProblemException, InterruptedException {
+    public static List<MoreCopies> look(ClusterSpec spec, Outside outside)
+            throws ProblemException, InterruptedException {
         List<MoreCopies> offers = new ArrayList<>();
         Optional<Repository> repository = repository(spec, outside);
         if (repository.isPresent()) {
@@ -39,15 +43,21 @@ public final class ThirdCopies {
      * @return the commit; empty when nothing asks for two any more
      * @throws ProblemException as {@link GitRemote}
      */
-    public static Optional<String> push(ClusterSpec spec, MoreCopies.What what, Outside outside) throws ProblemException, InterruptedException {
+    public static Optional<String> push(ClusterSpec spec, MoreCopies.What what, Outside outside)
+            throws ProblemException, InterruptedException {
         Optional<Repository> repository = repository(spec, outside);
         if (repository.isEmpty()) {
             return Optional.empty();
         }
         try (GitRemote git = repository.get().open()) {
             SortedMap<String, String> files = git.files(repository.get().branch());
-            Optional<MoreCopies> copies = MoreCopies.in(files).stream().filter(each -> each.what() == what).findFirst();
-            return copies.isEmpty() ? Optional.empty() : Optional.of(git.commit(repository.get().branch(), copies.get().changed(files), List.of(), message(what)));
+            Optional<MoreCopies> copies = MoreCopies.in(files).stream()
+                    .filter(each -> each.what() == what)
+                    .findFirst();
+            return copies.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(git.commit(
+                            repository.get().branch(), copies.get().changed(files), List.of(), message(what)));
         }
     }
 
@@ -61,7 +71,11 @@ public final class ThirdCopies {
 
     private static Optional<Repository> repository(ClusterSpec spec, Outside outside) {
         PlatformSpec platform = spec.platform();
-        return platform == null || platform.git() instanceof GitTarget.None || spec.nodes().size() < MoreCopies.NODES
-                ? Optional.empty() : Optional.of(new Repository(platform.git(), outside.git(), outside.safe().folder()));
+        return platform == null
+                        || platform.git() instanceof GitTarget.None
+                        || spec.nodes().size() < MoreCopies.NODES
+                ? Optional.empty()
+                : Optional.of(new Repository(
+                        platform.git(), outside.git(), outside.safe().folder()));
     }
 }

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What Hearth last wrote into the repository, by path and SHA-256, as {@code sha256sum} prints it. With it, what Hearth has new to say
- * is told from what the owner changed: the owner's stays.
+ * What Hearth last wrote into the repository, by path and SHA-256, as {@code sha256sum} prints it. With it, what Hearth
+ * has new to say is told from what the owner changed: the owner's stays.
  *
  * @param cluster that it is written for
  */
@@ -26,11 +26,15 @@ record Written(String cluster, SortedMap<String, String> sums) {
 
     /** Empty when Hearth never wrote here for this cluster. */
     static Optional<Written> of(Map<String, String> files, String cluster) {
-        return Optional.ofNullable(files.get(GitRecord.FILE)).filter(text -> GitRecord.another(files, cluster).isEmpty()).map(text -> {
-            SortedMap<String, String> sums = new TreeMap<>();
-            text.lines().filter(line -> line.length() > 66 && !line.startsWith("#")).forEach(line -> sums.put(line.substring(66), line.substring(0, 64)));
-            return new Written(cluster, sums);
-        });
+        return Optional.ofNullable(files.get(GitRecord.FILE))
+                .filter(text -> GitRecord.another(files, cluster).isEmpty())
+                .map(text -> {
+                    SortedMap<String, String> sums = new TreeMap<>();
+                    text.lines()
+                            .filter(line -> line.length() > 66 && !line.startsWith("#"))
+                            .forEach(line -> sums.put(line.substring(66), line.substring(0, 64)));
+                    return new Written(cluster, sums);
+                });
     }
 
     static Written nothing(String cluster) {
@@ -53,7 +57,8 @@ record Written(String cluster, SortedMap<String, String> sums) {
 
         /** The same, and of these files nothing else stays. */
         Changes insteadOf(List<String> there) {
-            return new Changes(put, there.stream().filter(path -> !put.containsKey(path)).toList(), kept, images);
+            return new Changes(
+                    put, there.stream().filter(path -> !put.containsKey(path)).toList(), kept, images);
         }
     }
 
@@ -72,7 +77,8 @@ record Written(String cluster, SortedMap<String, String> sums) {
             String sum = TextSum.sha256(content);
             Optional<String> before = Optional.ofNullable(sums.get(path));
             Optional<String> found = Optional.ofNullable(there.get(path)).map(TextSum::sha256);
-            if (before.filter(sum::equals).isPresent() || found.filter(sum::equals).isPresent()) {
+            if (before.filter(sum::equals).isPresent()
+                    || found.filter(sum::equals).isPresent()) {
                 next.put(path, sum);
             } else if (found.equals(before) && upgraded.test(path)) {
                 before.ifPresent(last -> next.put(path, last));
@@ -91,7 +97,11 @@ record Written(String cluster, SortedMap<String, String> sums) {
         sums.forEach((path, sum) -> {
             if (!wanted.containsKey(path) && upgraded.test(path)) {
                 next.put(path, sum);
-            } else if (!wanted.containsKey(path) && Optional.ofNullable(there.get(path)).map(TextSum::sha256).filter(sum::equals).isPresent()) {
+            } else if (!wanted.containsKey(path)
+                    && Optional.ofNullable(there.get(path))
+                            .map(TextSum::sha256)
+                            .filter(sum::equals)
+                            .isPresent()) {
                 remove.add(path);
             }
         });
@@ -103,7 +113,12 @@ record Written(String cluster, SortedMap<String, String> sums) {
 
     /** The file with the images that are planned and not in it; empty when it has them all. */
     private static List<String> images(String path, String planned, String theirs) {
-        String missing = IMAGE.matcher(planned).results().map(line -> line.group(1)).distinct().filter(image -> !theirs.contains(image)).collect(Collectors.joining(" "));
+        String missing = IMAGE.matcher(planned)
+                .results()
+                .map(line -> line.group(1))
+                .distinct()
+                .filter(image -> !theirs.contains(image))
+                .collect(Collectors.joining(" "));
         return missing.isEmpty() ? List.of() : List.of(path + " " + missing);
     }
 
@@ -113,7 +128,9 @@ record Written(String cluster, SortedMap<String, String> sums) {
         if (found.filter(TextSum.sha256(wanted)::equals).isPresent()) {
             return GitUpkeep.FileState.WRITTEN;
         }
-        return found.isPresent() && found.equals(Optional.ofNullable(sums.get(path))) ? GitUpkeep.FileState.BEHIND : GitUpkeep.FileState.KEPT;
+        return found.isPresent() && found.equals(Optional.ofNullable(sums.get(path)))
+                ? GitUpkeep.FileState.BEHIND
+                : GitUpkeep.FileState.KEPT;
     }
 
     /** These files and the record of them. */
@@ -131,7 +148,9 @@ record Written(String cluster, SortedMap<String, String> sums) {
         if (found.isEmpty()) {
             return GitUpkeep.FileState.WRITTEN;
         }
-        return found.equals(Optional.ofNullable(sums.get(path))) ? GitUpkeep.FileState.BEHIND : GitUpkeep.FileState.KEPT;
+        return found.equals(Optional.ofNullable(sums.get(path)))
+                ? GitUpkeep.FileState.BEHIND
+                : GitUpkeep.FileState.KEPT;
     }
 
     /** The record without these files. */
@@ -144,7 +163,9 @@ record Written(String cluster, SortedMap<String, String> sums) {
     }
 
     private String text(SortedMap<String, String> sums) {
-        StringBuilder text = new StringBuilder("# What Hearth wrote. It changes these files only as long as nobody else has.\n").append(GitRecord.line(cluster));
+        StringBuilder text = new StringBuilder(
+                        "# What Hearth wrote. It changes these files only as long as nobody else has.\n")
+                .append(GitRecord.line(cluster));
         sums.forEach((path, sum) -> text.append(sum).append("  ").append(path).append('\n'));
         return text.toString();
     }

@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Brings back what issuers sign with from the kit that the plan names, before there are issuers, and the certificate: cert-manager goes on with what
- * it finds in their Secrets. It makes a new account or CA only where there is none, and asks for a certificate only where that one has ended or is
- * for other names.
+ * Brings back what issuers sign with from the kit that the plan names, before there are issuers, and the certificate:
+ * cert-manager goes on with what it finds in their Secrets. It makes a new account or CA only where there is none, and
+ * asks for a certificate only where that one has ended or is for other names.
  */
 final class AccountsStep implements Step {
     private final StepInfo info;
@@ -61,8 +61,12 @@ final class AccountsStep implements Step {
         List<Manifest> lacking = lacking(ports.atVip(spec, context));
         return lacking.isEmpty()
                 ? Probe.satisfied("0 objects of the kit absent")
-                : new Probe.Needed(lacking.size() + " objects of the kit absent", lacking.stream()
-                        .map(each -> new Change(Change.Verb.CREATE, each.ref().toString(), "cluster")).toList());
+                : new Probe.Needed(
+                        lacking.size() + " objects of the kit absent",
+                        lacking.stream()
+                                .map(each -> new Change(
+                                        Change.Verb.CREATE, each.ref().toString(), "cluster"))
+                                .toList());
     }
 
     @Override
@@ -74,23 +78,34 @@ final class AccountsStep implements Step {
         }
     }
 
-    /** Once there is an issuer, it has its Secret; and with a certificate too, the kit may be gone and its passphrase forgotten. */
+    /**
+     * Once there is an issuer, it has its Secret; and with a certificate too, the kit may be gone and its passphrase
+     * forgotten.
+     */
     private List<Manifest> lacking(ClusterApi api) throws ProblemException, InterruptedException {
         boolean registered = api.objects().get(issuer).isPresent();
         // a CA at hand signs another one at once
-        boolean certified = issuer.equals(PrivateAuthority.ISSUER) || api.objects().get(Traefik.CERTIFICATE).isPresent();
-        if ((registered && certified) || safe.secrets().find(SecretRef.restorePassphrase()).isEmpty()) {
+        boolean certified = issuer.equals(PrivateAuthority.ISSUER)
+                || api.objects().get(Traefik.CERTIFICATE).isPresent();
+        if ((registered && certified)
+                || safe.secrets().find(SecretRef.restorePassphrase()).isEmpty()) {
             return List.of();
         }
         Optional<Kit> opened = Kit.open(kit, SecretRef.restorePassphrase(), safe);
         List<Manifest> kept = new ArrayList<>();
         if (opened.isPresent() && !registered) {
             // those of the owner's own issuers belong into namespaces that are not there yet
-            opened.get().manifests(Kit.ISSUERS).stream().filter(account -> account.ref().namespace().equals(CertManager.NAMESPACE)).forEach(kept::add);
+            opened.get().manifests(Kit.ISSUERS).stream()
+                    .filter(account -> account.ref().namespace().equals(CertManager.NAMESPACE))
+                    .forEach(kept::add);
         }
-        if (opened.isPresent() && !certified && opened.get().file(Kit.CERTIFICATE).isPresent()) {
+        if (opened.isPresent()
+                && !certified
+                && opened.get().file(Kit.CERTIFICATE).isPresent()) {
             kept.add(Traefik.namespace());
-            opened.get().manifests(Kit.CERTIFICATE).stream().filter(secret -> secret.ref().equals(Traefik.CERTIFICATE)).forEach(kept::add);
+            opened.get().manifests(Kit.CERTIFICATE).stream()
+                    .filter(secret -> secret.ref().equals(Traefik.CERTIFICATE))
+                    .forEach(kept::add);
         }
         List<Manifest> lacking = new ArrayList<>();
         for (Manifest each : kept) {

@@ -33,8 +33,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Proves that the DNS credential does what a challenge needs, before a cluster is there. What was proved is noted on the desktop: the
- * record is gone afterwards, and so nothing else could tell a second run; a computer without the note asks the cluster, if there is one.
+ * Proves that the DNS credential does what a challenge needs, before a cluster is there. What was proved is noted on
+ * the desktop: the record is gone afterwards, and so nothing else could tell a second run; a computer without the note
+ * asks the cluster, if there is one.
  */
 final class DnsRehearsalStep implements Step {
     private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -51,15 +52,21 @@ final class DnsRehearsalStep implements Step {
         this.acme = acme;
         this.rehearsals = outside.rehearsals();
         this.secrets = outside.safe().secrets();
-        this.notes = new RehearsalNotes(outside.safe().folder().resolve("dns-rehearsal.properties"), domain + " " + acme.provider());
+        this.notes = new RehearsalNotes(
+                outside.safe().folder().resolve("dns-rehearsal.properties"), domain + " " + acme.provider());
         this.there = new ProvedThere(spec, ports);
     }
 
     @Override
     public StepInfo info() {
         Patience patience = new Patience("TXT " + name(), EVERY, Duration.ofSeconds(10), Duration.ofSeconds(10), 3);
-        return NodeStepInfo.onCluster(PlatformIds.DNS_REHEARSAL, "cert-manager", patience, there.spec().servers().stream()
-                .map(node -> Edge.settled(StepIds.facts(node), "proved")).toList());
+        return NodeStepInfo.onCluster(
+                PlatformIds.DNS_REHEARSAL,
+                "cert-manager",
+                patience,
+                there.spec().servers().stream()
+                        .map(node -> Edge.settled(StepIds.facts(node), "proved"))
+                        .toList());
     }
 
     @Override
@@ -80,17 +87,27 @@ final class DnsRehearsalStep implements Step {
             note = there.find(context, domain, acme.provider(), secrets.typed(SecretRef.dnsCredential()));
         }
         if (note.isPresent()) {
-            return new Probe.Satisfied(Outputs.of(PlatformKeys.ASKS_WORLD, note.get().asksWorld()), note.get().evidence());
+            return new Probe.Satisfied(
+                    Outputs.of(PlatformKeys.ASKS_WORLD, note.get().asksWorld()),
+                    note.get().evidence());
         }
         return credential.isEmpty() ? new Probe.Impossible(missing()) : Probe.needed("TXT " + name(), change());
     }
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
-        Secret credential = secrets.find(SecretRef.dnsCredential()).orElseThrow(() -> missing().asException());
+        Secret credential = secrets.find(SecretRef.dnsCredential())
+                .orElseThrow(() -> missing().asException());
         Rehearsed rehearsed = rehearsals.rehearse(
-                new Rehearsal(acme.provider(), credential, domain, acme.servers().authority().orElse(null), LIMIT, EVERY),
-                (sights, after) -> context.progress((double) sights.stream().filter(Sight::seen).count() / sights.size(), sights.toString()));
+                new Rehearsal(
+                        acme.provider(),
+                        credential,
+                        domain,
+                        acme.servers().authority().orElse(null),
+                        LIMIT,
+                        EVERY),
+                (sights, after) -> context.progress(
+                        (double) sights.stream().filter(Sight::seen).count() / sights.size(), sights.toString()));
         context.log(rehearsed.evidence());
         Problem split = rehearsed.split();
         if (split != null) {
@@ -108,6 +125,8 @@ final class DnsRehearsalStep implements Step {
     }
 
     private Problem missing() {
-        return Problem.blocking(ProblemCode.DNS_CREDENTIAL_MISSING, Map.of("provider", acme.provider().id()));
+        return Problem.blocking(
+                ProblemCode.DNS_CREDENTIAL_MISSING,
+                Map.of("provider", acme.provider().id()));
     }
 }

@@ -14,23 +14,34 @@ import dev.hearth.recipe.shared.Ports;
 import java.util.Optional;
 
 /**
- * What a cluster that stands says of the DNS credential, for a computer that has rehearsed nothing: another one may have built it. The staging
- * certificate has proved one way; nothing is rehearsed again for the same one.
+ * What a cluster that stands says of the DNS credential, for a computer that has rehearsed nothing: another one may
+ * have built it. The staging certificate has proved one way; nothing is rehearsed again for the same one.
  */
 record ProvedThere(ClusterSpec spec, Ports ports) {
     /** @param credential empty where only somebody looks and has none: then the rest must agree */
-    Optional<Note> find(StepContext context, String domain, DnsProvider provider, Optional<Secret> credential) throws InterruptedException {
+    Optional<Note> find(StepContext context, String domain, DnsProvider provider, Optional<Secret> credential)
+            throws InterruptedException {
         return new AskedCluster(spec, ports).say(context, objects -> {
-            Optional<LiveObject> certificate = objects.get(CertManager.STAGING).filter(found -> proves(found, domain, provider));
+            Optional<LiveObject> certificate =
+                    objects.get(CertManager.STAGING).filter(found -> proves(found, domain, provider));
             Optional<LiveObject> controller = objects.get(CertManager.CONTROLLER);
-            boolean same = objects.get(AcmeIssuers.CREDENTIAL).filter(found -> DnsCredentialStep.holds(found, provider, credential)).isPresent();
-            return same && certificate.isPresent() ? controller.map(found -> new Note(CertManager.STAGING + " Ready=True", CertManager.asksWorld(found))) : Optional.empty();
+            boolean same = objects.get(AcmeIssuers.CREDENTIAL)
+                    .filter(found -> DnsCredentialStep.holds(found, provider, credential))
+                    .isPresent();
+            return same && certificate.isPresent()
+                    ? controller.map(
+                            found -> new Note(CertManager.STAGING + " Ready=True", CertManager.asksWorld(found)))
+                    : Optional.empty();
         });
     }
 
     private static boolean proves(LiveObject certificate, String domain, DnsProvider provider) {
         return certificate.texts("spec").getOrDefault("dnsNames", "").equals("[*." + domain + "]")
-                && AcmeIssuers.way(provider).equals(certificate.texts("metadata", "annotations").get(CertManager.WAY))
-                && certificate.condition("Ready").filter(ready -> ready.isTrue() && ready.observedGeneration() >= certificate.generation()).isPresent();
+                && AcmeIssuers.way(provider)
+                        .equals(certificate.texts("metadata", "annotations").get(CertManager.WAY))
+                && certificate
+                        .condition("Ready")
+                        .filter(ready -> ready.isTrue() && ready.observedGeneration() >= certificate.generation())
+                        .isPresent();
     }
 }

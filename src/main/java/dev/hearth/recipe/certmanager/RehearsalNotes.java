@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * What was rehearsed with success, in a file. The credential is in it as 64 bits of a salted SHA-256: enough to know another one, and
- * nothing to search a random secret by.
+ * What was rehearsed with success, in a file. The credential is in it as 64 bits of a salted SHA-256: enough to know
+ * another one, and nothing to search a random secret by.
  */
 final class RehearsalNotes {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -45,9 +45,16 @@ final class RehearsalNotes {
             // a note that cannot be read costs one more rehearsal
             return Optional.empty();
         }
-        boolean same = account.equals(note.getProperty("account")) && note.containsKey("asks-world")
-                && credential.map(secret -> print(note.getProperty("salt", ""), secret).equals(note.getProperty("credential"))).orElse(true);
-        return same ? Optional.of(new Note(note.getProperty("evidence", ""), Boolean.parseBoolean(note.getProperty("asks-world")))) : Optional.empty();
+        boolean same = account.equals(note.getProperty("account"))
+                && note.containsKey("asks-world")
+                && credential
+                        .map(secret ->
+                                print(note.getProperty("salt", ""), secret).equals(note.getProperty("credential")))
+                        .orElse(true);
+        return same
+                ? Optional.of(new Note(
+                        note.getProperty("evidence", ""), Boolean.parseBoolean(note.getProperty("asks-world"))))
+                : Optional.empty();
     }
 
     void write(Secret credential, Note note) throws ProblemException {
@@ -55,8 +62,17 @@ final class RehearsalNotes {
         RANDOM.nextBytes(random);
         String salt = HexFormat.of().formatHex(random);
         Properties lines = new Properties();
-        lines.putAll(Map.of("account", account, "salt", salt, "credential", print(salt, credential),
-                "evidence", note.evidence(), "asks-world", Boolean.toString(note.asksWorld())));
+        lines.putAll(Map.of(
+                "account",
+                account,
+                "salt",
+                salt,
+                "credential",
+                print(salt, credential),
+                "evidence",
+                note.evidence(),
+                "asks-world",
+                Boolean.toString(note.asksWorld())));
         StringWriter text = new StringWriter();
         try {
             lines.store(text, null);
@@ -65,7 +81,10 @@ final class RehearsalNotes {
             Files.writeString(part, text.toString());
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString())).detail(e.getClass().getSimpleName()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .detail(e.getClass().getSimpleName()),
+                    e);
         }
     }
 

@@ -24,11 +24,15 @@ final class ConfigFile {
      * @param own settings in it that Hearth has not
      */
     static List<Change> changes(String node, List<String> own) {
-        List<Change> changes =
-                new ArrayList<>(List.of(new Change(Change.Verb.WRITE, K3sPaths.CONFIG, node),
+        List<Change> changes = new ArrayList<>(List.of(
+                new Change(Change.Verb.WRITE, K3sPaths.CONFIG, node),
                 new Change(Change.Verb.CREATE, K3sPaths.CONFIG_BEFORE, node)));
         if (!own.isEmpty()) {
-            changes.add(new Change(Change.Verb.REMOVE, String.join(", ", own) + " in " + K3sPaths.CONFIG + "; own settings belong in " + K3sPaths.OWN_CONFIGS, node));
+            changes.add(new Change(
+                    Change.Verb.REMOVE,
+                    String.join(", ", own) + " in " + K3sPaths.CONFIG + "; own settings belong in "
+                            + K3sPaths.OWN_CONFIGS,
+                    node));
         }
         return changes;
     }

@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Writes a node's config.yaml. Where k3s runs already, a difference is a drift; {@link ReloadStep} sees that k3s reads the file. */
+/**
+ * Writes a node's config.yaml. Where k3s runs already, a difference is a drift; {@link ReloadStep} sees that k3s reads
+ * the file.
+ */
 final class ConfigStep implements Step, Scripted {
     private final ClusterSpec spec;
     private final NodeSpec node;
@@ -44,8 +47,13 @@ final class ConfigStep implements Step, Scripted {
     @Override
     public StepInfo info() {
         Edge facts = Edge.hard(StepIds.facts(node), "facts");
-        List<Edge> edges = List.of(facts, node.equals(spec.firstServer()) ? Edge.hard(StepIds.STANDING, "standing") : Edge.hard(StepIds.CREDENTIALS, "token"));
-        return NodeStepInfo.onNode(StepIds.config(node), "k3s", node, Patience.none("cat " + K3sPaths.CONFIG), edges.toArray(Edge[]::new));
+        List<Edge> edges = List.of(
+                facts,
+                node.equals(spec.firstServer())
+                        ? Edge.hard(StepIds.STANDING, "standing")
+                        : Edge.hard(StepIds.CREDENTIALS, "token"));
+        return NodeStepInfo.onNode(
+                StepIds.config(node), "k3s", node, Patience.none("cat " + K3sPaths.CONFIG), edges.toArray(Edge[]::new));
     }
 
     @Override
@@ -65,13 +73,16 @@ final class ConfigStep implements Step, Scripted {
         boolean member = context.require(Keys.facts(node.name())).k3s().serverData();
         List<String> own = ConfigFile.own(text.get(), wanted);
         List<String> differences = found.map(config -> Configs.differences(spec, node, config, wanted, member))
-                .orElseGet(() -> Stream.concat(Stream.of("format"), own.stream()).toList());
+                .orElseGet(
+                        () -> Stream.concat(Stream.of("format"), own.stream()).toList());
         if (differences.isEmpty()) {
             return Probe.satisfied(K3sPaths.CONFIG);
         }
         String why = K3sPaths.CONFIG + " differs: " + String.join(", ", differences);
         List<Change> changes = ConfigFile.changes(node.name(), own);
-        return shell.unit(Configs.unit(node)).started() ? new Probe.Drifted(why, changes) : new Probe.Needed(why, changes);
+        return shell.unit(Configs.unit(node)).started()
+                ? new Probe.Drifted(why, changes)
+                : new Probe.Needed(why, changes);
     }
 
     @Override
@@ -90,9 +101,17 @@ final class ConfigStep implements Step, Scripted {
             more.add("setting " + Configs.AGENT_TOKEN + " \"$agent_token\"");
         }
         if (!begins) {
-            more.add("setting " + Configs.TOKEN + (node.role() == Role.SERVER ? " \"$server_token\"" : " \"${server_token%%::*}::node:$agent_token\""));
+            more.add("setting " + Configs.TOKEN
+                    + (node.role() == Role.SERVER
+                            ? " \"$server_token\""
+                            : " \"${server_token%%::*}::node:$agent_token\""));
         }
-        script.put(node.name(), K3sPaths.CONFIG, "0600", (begins ? Configs.beginning(planned) : Configs.joining(spec, planned)).render(), more);
+        script.put(
+                node.name(),
+                K3sPaths.CONFIG,
+                "0600",
+                (begins ? Configs.beginning(planned) : Configs.joining(spec, planned)).render(),
+                more);
     }
 
     @Override
@@ -101,14 +120,21 @@ final class ConfigStep implements Step, Scripted {
         ConfigFile.write(shell, wanted(shell.read(K3sPaths.CONFIG).flatMap(K3sConfig::parse), shell, context));
     }
 
-    /** The server where a cluster began is looked at before anybody has read the cluster's tokens: it has the agents' itself. */
-    private K3sConfig wanted(Optional<K3sConfig> found, NodeShell shell, StepContext context) throws ProblemException, InterruptedException {
+    /**
+     * The server where a cluster began is looked at before anybody has read the cluster's tokens: it has the agents'
+     * itself.
+     */
+    private K3sConfig wanted(Optional<K3sConfig> found, NodeShell shell, StepContext context)
+            throws ProblemException, InterruptedException {
         K3sConfig wanted = Configs.of(spec, node, context);
         if (!node.equals(spec.firstServer()) || context.find(Keys.AGENT_TOKEN).isPresent()) {
             return wanted;
         }
-        Optional<String> own = found.isPresent() ? Optional.ofNullable(found.get().values().get(Configs.AGENT_TOKEN))
-                : ServerTokens.of(shell).flatMap(tokens -> tokens.find(Keys.AGENT_TOKEN)).map(Secret::revealText);
+        Optional<String> own = found.isPresent()
+                ? Optional.ofNullable(found.get().values().get(Configs.AGENT_TOKEN))
+                : ServerTokens.of(shell)
+                        .flatMap(tokens -> tokens.find(Keys.AGENT_TOKEN))
+                        .map(Secret::revealText);
         return own.map(password -> wanted.with(Configs.AGENT_TOKEN, password)).orElse(wanted);
     }
 }

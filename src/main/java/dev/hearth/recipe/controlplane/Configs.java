@@ -22,6 +22,7 @@ import java.util.Set;
 final class Configs {
     /** k3s ignores these once a server has its database (k3s documentation, "High Availability Embedded etcd"). */
     private static final Set<String> ONLY_TO_JOIN = Set.of("cluster-init", "server", "token");
+
     static final String ETCD = "etcd-arg";
     static final String KUBECONFIG_MODE = "write-kubeconfig-mode";
     static final String OWNER_ONLY = "0600";
@@ -55,8 +56,11 @@ final class Configs {
 
     private static String token(NodeSpec node, StepContext context) {
         Secret token = context.require(Keys.TOKEN);
-        return node.role() == Role.SERVER ? token.revealText().strip()
-                : context.find(Keys.AGENT_TOKEN).map(agents -> ServerTokens.forAgents(token, agents)).orElseGet(() -> token.revealText().strip());
+        return node.role() == Role.SERVER
+                ? token.revealText().strip()
+                : context.find(Keys.AGENT_TOKEN)
+                        .map(agents -> ServerTokens.forAgents(token, agents))
+                        .orElseGet(() -> token.revealText().strip());
     }
 
     static String shared(ClusterSpec spec) {
@@ -66,10 +70,13 @@ final class Configs {
     /** What a node has in any case, without what says whether it begins or joins. */
     static K3sConfig common(ClusterSpec spec, NodeSpec node, StepContext context) {
         NodeFacts facts = context.require(Keys.facts(node.name()));
-        String networkInterface = node.networkInterface() != null ? node.networkInterface() : facts.interfaceOf(node.address()).orElseThrow();
+        String networkInterface = node.networkInterface() != null
+                ? node.networkInterface()
+                : facts.interfaceOf(node.address()).orElseThrow();
         K3sConfig config = planned(spec, node).with(INTERFACE, networkInterface);
         if (node.role() == Role.SERVER) {
-            config = spec.adopted() ? Adopted.like(context.require(Keys.SETTINGS), config)
+            config = spec.adopted()
+                    ? Adopted.like(context.require(Keys.SETTINGS), config)
                     : config.with(ETCD, EtcdTiming.of(spec, context).arguments());
         }
         // the same on all servers (docs/facts.md, k3s: settings)
@@ -79,21 +86,27 @@ final class Configs {
 
     /** What the plan alone says, before anything was looked at. */
     static K3sConfig planned(ClusterSpec spec, NodeSpec node) {
-        K3sConfig config = K3sConfig.of(spec.name()).with("node-name", node.name()).with("node-ip", node.address().toString());
+        K3sConfig config = K3sConfig.of(spec.name())
+                .with("node-name", node.name())
+                .with("node-ip", node.address().toString());
         if (node.role() == Role.SERVER) {
             config = config.with("tls-san", sans(spec, node));
         }
         if (node.role() == Role.SERVER && !spec.adopted()) {
-            config = config.with("disable", List.of("servicelb", "traefik")).with(KUBECONFIG_MODE, OWNER_ONLY)
+            config = config.with("disable", List.of("servicelb", "traefik"))
+                    .with(KUBECONFIG_MODE, OWNER_ONLY)
                     .with(ETCD, EtcdTiming.planned(spec).arguments());
         }
         return config;
     }
 
-    /** The first server begins the cluster, or began it; one that comes back without its data joins those that have it. */
+    /**
+     * The first server begins the cluster, or began it; one that comes back without its data joins those that have it.
+     */
     private static boolean begins(ClusterSpec spec, NodeSpec node, StepContext context) {
         return node.equals(spec.firstServer())
-                && (!context.require(Keys.STANDING).begun() || context.require(Keys.facts(node.name())).k3s().serverData());
+                && (!context.require(Keys.STANDING).begun()
+                        || context.require(Keys.facts(node.name())).k3s().serverData());
     }
 
     /**
@@ -101,7 +114,8 @@ final class Configs {
      *
      * @param member whether the node has joined: then those that only matter for joining do not count
      */
-    static List<String> differences(ClusterSpec spec, NodeSpec node, K3sConfig found, K3sConfig wanted, boolean member) {
+    static List<String> differences(
+            ClusterSpec spec, NodeSpec node, K3sConfig found, K3sConfig wanted, boolean member) {
         List<String> keys = new ArrayList<>(found.differences(least(spec, node, wanted)));
         if (member) {
             keys.removeAll(ONLY_TO_JOIN);
@@ -131,7 +145,10 @@ final class Configs {
     /** The other servers too, as a convenience; a new one is no drift of the old ones. */
     private static List<String> sans(ClusterSpec spec, NodeSpec node) {
         List<String> sans = ownSans(spec, node);
-        spec.servers().stream().map(server -> server.address().toString()).filter(address -> !sans.contains(address)).forEach(sans::add);
+        spec.servers().stream()
+                .map(server -> server.address().toString())
+                .filter(address -> !sans.contains(address))
+                .forEach(sans::add);
         return sans;
     }
 }

@@ -27,8 +27,14 @@ final class ConnectStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.beside(StepIds.connect(node), "nodes", node,
-                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(1), "ssh " + node.access().destination()));
+        return NodeStepInfo.beside(
+                StepIds.connect(node),
+                "nodes",
+                node,
+                Patience.upTo(
+                        Duration.ofSeconds(30),
+                        Duration.ofSeconds(1),
+                        "ssh " + node.access().destination()));
     }
 
     @Override

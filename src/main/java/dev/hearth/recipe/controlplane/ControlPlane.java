@@ -21,7 +21,10 @@ public final class ControlPlane {
         return List.of(new ConnectStep(node, ports), new FactsStep(spec, node, false, ports));
     }
 
-    /** As {@link #look}, at a node that k3s is to be taken off: its name and role in the cluster may be others than the plan's. */
+    /**
+     * As {@link #look}, at a node that k3s is to be taken off: its name and role in the cluster may be others than the
+     * plan's.
+     */
     public static List<Step> lookLast(ClusterSpec spec, NodeSpec node, Ports ports) {
         return List.of(new ConnectStep(node, ports), new FactsStep(spec, node, true, ports));
     }
@@ -50,12 +53,14 @@ public final class ControlPlane {
         steps.add(new DownloadInstallerStep(releases.k3s().installer(), ports));
         steps.add(download(spec, releases.k3s(), ports));
         // what other hands set up is looked at, and stays as it is
-        for (NodeSpec node : spec.nodes().stream().filter(each -> !each.adopted()).toList()) {
+        for (NodeSpec node :
+                spec.nodes().stream().filter(each -> !each.adopted()).toList()) {
             boolean mirrored = !spec.sources().registries().isEmpty();
             steps.add(new PrepareStep(node, mirrored, ports));
             steps.add(new UploadK3sStep(spec, node, releases.k3s(), ports));
             if (mirrored) {
-                steps.add(new RegistriesStep(node, RegistriesFile.render(spec.sources().registries()), ports));
+                steps.add(new RegistriesStep(
+                        node, RegistriesFile.render(spec.sources().registries()), ports));
             }
             steps.add(new ConfigStep(spec, node, ports));
             steps.add(new InstallStep(spec, node, ports));
@@ -69,10 +74,13 @@ public final class ControlPlane {
             steps.add(new ServiceLbStep(spec, ports));
             steps.add(new KubeVipStep(spec, releases.kubeVip(), ports));
         }
-        steps.add(spec.apiNode().<Step>map(node -> new NodeApiStep(spec, node, ports)).orElseGet(() -> new VipStep(spec, ports)));
+        steps.add(spec.apiNode()
+                .<Step>map(node -> new NodeApiStep(spec, node, ports))
+                .orElseGet(() -> new VipStep(spec, ports)));
         spec.nodes().forEach(node -> steps.add(new JoinStep(spec, node, ports)));
         steps.add(new KubeconfigStep(spec, ports));
-        List<Edge> members = new ArrayList<>(List.of(Edge.hard(StepIds.KUBECONFIG, throughApi(spec)), Edge.hard(StepIds.READY, "ready")));
+        List<Edge> members = new ArrayList<>(
+                List.of(Edge.hard(StepIds.KUBECONFIG, throughApi(spec)), Edge.hard(StepIds.READY, "ready")));
         if (!spec.adopted()) {
             members.add(Edge.hard(StepIds.SERVICE_LB, "service-lb"));
         }

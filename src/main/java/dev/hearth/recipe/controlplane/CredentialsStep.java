@@ -37,8 +37,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the admin kubeconfig and the server token that k3s made on a server. The token opens etcd's
- * bootstrap data: it is read when it is needed, and kept in the recovery kit alone. Acting restarts k3s where its certificates have ended.
+ * Reads the admin kubeconfig and the server token that k3s made on a server. The token opens etcd's bootstrap data: it
+ * is read when it is needed, and kept in the recovery kit alone. Acting restarts k3s where its certificates have ended.
  */
 final class CredentialsStep implements Step, Scripted {
     private final ClusterSpec spec;
@@ -51,8 +51,13 @@ final class CredentialsStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.CREDENTIALS, "k3s",
-                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(3), "https://" + spec.firstServer().address() + ":6443/readyz"),
+        return NodeStepInfo.onCluster(
+                StepIds.CREDENTIALS,
+                "k3s",
+                Patience.upTo(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(3),
+                        "https://" + spec.firstServer().address() + ":6443/readyz"),
                 List.of(Edge.hard(StepIds.START_SERVER, "server")));
     }
 
@@ -61,14 +66,23 @@ final class CredentialsStep implements Step, Scripted {
     public List<Presumption> presumed() {
         try {
             Secret kept = ports.kubeconfigs().load(ports.kubeconfig());
-            return authority(kept).map(signer -> Presumption.of(Keys.KUBECONFIG, kept, read -> authority(read).equals(Optional.of(signer)))).stream().toList();
+            return authority(kept)
+                    .map(signer -> Presumption.of(
+                            Keys.KUBECONFIG, kept, read -> authority(read).equals(Optional.of(signer))))
+                    .stream()
+                    .toList();
         } catch (ProblemException e) {
             return List.of();
         }
     }
 
     private static Optional<String> authority(Secret kubeconfig) {
-        return kubeconfig.revealText().lines().map(String::strip).filter(line -> line.startsWith("certificate-authority-data:")).findFirst();
+        return kubeconfig
+                .revealText()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("certificate-authority-data:"))
+                .findFirst();
     }
 
     @Override
@@ -84,7 +98,8 @@ final class CredentialsStep implements Step, Scripted {
         try {
             version = AnyServer.ask(spec, ports, context, kubeconfig.get(), ClusterApi::version);
         } catch (ProblemException e) {
-            Optional<Problem> ended = K3sCertificate.ended(kubeconfig.get(), K3sPaths.KUBECONFIG + " (" + lead.name() + ")", context.now());
+            Optional<Problem> ended = K3sCertificate.ended(
+                    kubeconfig.get(), K3sPaths.KUBECONFIG + " (" + lead.name() + ")", context.now());
             if (ended.isEmpty()) {
                 throw LostQuorum.behind(e, spec, ports, context);
             }
@@ -92,16 +107,27 @@ final class CredentialsStep implements Step, Scripted {
         }
         Outputs outputs = tokens.get().with(Keys.KUBECONFIG, kubeconfig.get());
         if (spec.adopted()) {
-            Optional<LiveObject> server = AnyServer.ask(spec, ports, context, kubeconfig.get(), api -> api.objects().get(NodeObjects.node(lead)));
-            outputs = outputs.with(Keys.SETTINGS, server.flatMap(NodeObjects::flags).orElseGet(K3sFlags::none));
+            Optional<LiveObject> server = AnyServer.ask(
+                    spec, ports, context, kubeconfig.get(), api -> api.objects().get(NodeObjects.node(lead)));
+            outputs = outputs.with(
+                    Keys.SETTINGS, server.flatMap(NodeObjects::flags).orElseGet(K3sFlags::none));
         }
         return new Probe.Satisfied(outputs, lead.name() + ", readyz " + version);
     }
 
-    /** Every part of a k3s whose certificates have ended refuses the others, and says nothing of why; it makes new ones when it starts. */
+    /**
+     * Every part of a k3s whose certificates have ended refuses the others, and says nothing of why; it makes new ones
+     * when it starts.
+     */
     private Probe ended(Problem problem) {
-        return spec.adopted() ? new Probe.Impossible(problem) : new Probe.Drifted("certificates ended " + problem.args().get("until"),
-                spec.servers().stream().map(server -> new Change(Change.Verb.RESTART, K3sPaths.SERVER_UNIT + ".service", server.name())).toList());
+        return spec.adopted()
+                ? new Probe.Impossible(problem)
+                : new Probe.Drifted(
+                        "certificates ended " + problem.args().get("until"),
+                        spec.servers().stream()
+                                .map(server -> new Change(
+                                        Change.Verb.RESTART, K3sPaths.SERVER_UNIT + ".service", server.name()))
+                                .toList());
     }
 
     @Override
@@ -112,12 +138,13 @@ final class CredentialsStep implements Step, Scripted {
     }
 
     /**
-     * k3s makes both, and we wait. Where nothing answers because certificates have ended, no quorum can be kept: all begin anew at once, but for
-     * one that is off.
+     * k3s makes both, and we wait. Where nothing answers because certificates have ended, no quorum can be kept: all
+     * begin anew at once, but for one that is off.
      */
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
-        List<NodeSpec> servers = spec.servers().stream().filter(each -> !each.adopted()).toList();
+        List<NodeSpec> servers =
+                spec.servers().stream().filter(each -> !each.adopted()).toList();
         List<ProblemException> away = new ArrayList<>();
         for (NodeSpec server : servers) {
             try {
@@ -132,8 +159,12 @@ final class CredentialsStep implements Step, Scripted {
     }
 
     private static void renew(NodeShell shell, StepContext context) throws ProblemException, InterruptedException {
-        if (shell.k3sProcess(K3sPaths.SERVER_UNIT).certified().filter(until -> until.isBefore(context.now())).isPresent()) {
-            context.log("restart " + K3sPaths.SERVER_UNIT + " on " + shell.host().access().host());
+        if (shell.k3sProcess(K3sPaths.SERVER_UNIT)
+                .certified()
+                .filter(until -> until.isBefore(context.now()))
+                .isPresent()) {
+            context.log("restart " + K3sPaths.SERVER_UNIT + " on "
+                    + shell.host().access().host());
             shell.restart(K3sPaths.SERVER_UNIT);
         }
     }

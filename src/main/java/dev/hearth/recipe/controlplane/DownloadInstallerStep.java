@@ -37,8 +37,11 @@ final class DownloadInstallerStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.DOWNLOAD_INSTALLER, "downloads",
-                Patience.upTo(Duration.ofMinutes(2), Duration.ofSeconds(1), installer.url()), List.of());
+        return NodeStepInfo.onCluster(
+                StepIds.DOWNLOAD_INSTALLER,
+                "downloads",
+                Patience.upTo(Duration.ofMinutes(2), Duration.ofSeconds(1), installer.url()),
+                List.of());
     }
 
     @Override
@@ -50,7 +53,8 @@ final class DownloadInstallerStep implements Step, Scripted {
     public Probe probe(StepContext context) throws ProblemException {
         Optional<Artifacts.Fetched> there = ports.artifacts().cached(installer);
         return there.<Probe>map(file -> new Probe.Satisfied(Outputs.of(Keys.INSTALLER, file), Downloads.evidence(file)))
-                .orElseGet(() -> Probe.needed(installer.url(), new Change(Change.Verb.DOWNLOAD, installer.name(), "desktop")));
+                .orElseGet(() ->
+                        Probe.needed(installer.url(), new Change(Change.Verb.DOWNLOAD, installer.name(), "desktop")));
     }
 
     @Override

@@ -57,9 +57,12 @@ final class DownloadK3sStep implements Step, Scripted {
     @Override
     public StepInfo info() {
         Stream<Edge> running = spec.adopted() ? Stream.of(Edge.hard(StepIds.STANDING, "standing")) : Stream.empty();
-        return NodeStepInfo.onCluster(StepIds.DOWNLOAD_K3S, "downloads",
+        return NodeStepInfo.onCluster(
+                StepIds.DOWNLOAD_K3S,
+                "downloads",
                 Patience.upTo(Duration.ofMinutes(20), Duration.ofSeconds(10), "k3s " + k3s.version()),
-                Stream.concat(running, nodes.stream().map(node -> Edge.settled(StepIds.facts(node), "arch"))).toList());
+                Stream.concat(running, nodes.stream().map(node -> Edge.settled(StepIds.facts(node), "arch")))
+                        .toList());
     }
 
     @Override
@@ -76,7 +79,9 @@ final class DownloadK3sStep implements Step, Scripted {
         for (Arch arch : archs(context)) {
             Download download = wanted.binary().get(arch);
             if (download == null) {
-                return new Probe.Impossible(Problem.blocking(ProblemCode.ARCH_NOT_OFFERED, Map.of("arch", arch.id(), "component", "k3s " + wanted.version())));
+                return new Probe.Impossible(Problem.blocking(
+                        ProblemCode.ARCH_NOT_OFFERED,
+                        Map.of("arch", arch.id(), "component", "k3s " + wanted.version())));
             }
             Optional<Artifacts.Fetched> there = ports.artifacts().cached(download);
             if (there.isPresent()) {
@@ -93,7 +98,8 @@ final class DownloadK3sStep implements Step, Scripted {
 
     @Override
     public void script(Script script) throws ProblemException {
-        script.line("for machine in " + ShellWords.readable(nodes.stream().map(NodeSpec::name).toArray()) + "; do");
+        script.line("for machine in "
+                + ShellWords.readable(nodes.stream().map(NodeSpec::name).toArray()) + "; do");
         script.line("  machine_arch=$(arch \"$machine\")");
         script.line("  case $machine_arch in");
         for (Map.Entry<Arch, Download> binary : new TreeMap<>(k3s.binary()).entrySet()) {
@@ -120,17 +126,26 @@ final class DownloadK3sStep implements Step, Scripted {
     }
 
     private Releases.K3s wanted(StepContext context) throws ProblemException, InterruptedException {
-        boolean joins = nodes.stream().filter(node -> !node.adopted())
-                .anyMatch(node -> context.find(Keys.facts(node.name())).filter(facts -> !facts.k3s().data()).isPresent());
+        boolean joins = nodes.stream()
+                .filter(node -> !node.adopted())
+                .anyMatch(node -> context.find(Keys.facts(node.name()))
+                        .filter(facts -> !facts.k3s().data())
+                        .isPresent());
         if (joins) {
             return new JoiningK3s(spec, k3s, ports).in(context);
         }
-        return spec.adopted() ? ports.shell(context.require(Keys.STANDING).lead()).k3sVersion().flatMap(k3s::at).orElse(k3s) : k3s;
+        return spec.adopted()
+                ? ports.shell(context.require(Keys.STANDING).lead())
+                        .k3sVersion()
+                        .flatMap(k3s::at)
+                        .orElse(k3s)
+                : k3s;
     }
 
     private NavigableSet<Arch> archs(StepContext context) {
         NavigableSet<Arch> archs = new TreeSet<>();
-        nodes.forEach(node -> context.find(Keys.facts(node.name())).flatMap(NodeFacts::arch).ifPresent(archs::add));
+        nodes.forEach(node ->
+                context.find(Keys.facts(node.name())).flatMap(NodeFacts::arch).ifPresent(archs::add));
         return archs;
     }
 }

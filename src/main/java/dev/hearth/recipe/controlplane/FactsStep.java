@@ -33,7 +33,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Asks a node for everything that later steps decide by, in one round trip, and refuses a node that is somebody else's. */
+/**
+ * Asks a node for everything that later steps decide by, in one round trip, and refuses a node that is somebody else's.
+ */
 final class FactsStep implements Step, Scripted {
     private final ClusterSpec spec;
     private final NodeSpec node;
@@ -50,8 +52,12 @@ final class FactsStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.beside(StepIds.facts(node), "nodes", node,
-                Patience.upTo(Duration.ofSeconds(60), Duration.ofSeconds(1), "survey"), Edge.hard(StepIds.connect(node), "ssh"));
+        return NodeStepInfo.beside(
+                StepIds.facts(node),
+                "nodes",
+                node,
+                Patience.upTo(Duration.ofSeconds(60), Duration.ofSeconds(1), "survey"),
+                Edge.hard(StepIds.connect(node), "ssh"));
     }
 
     @Override
@@ -63,8 +69,13 @@ final class FactsStep implements Step, Scripted {
         if (refusal.isPresent()) {
             return new Probe.Impossible(refusal.get());
         }
-        String evidence = facts.survey().one("os.name").orElse("Linux") + ", " + facts.arch().map(Arch::id).orElse("?") + ", "
-                + facts.survey().one("res.cpus").orElse("?") + " CPU, " + facts.survey().number("res.memory-kib").map(kib -> Math.round(kib / 1_048_576)).orElse(0L)
+        String evidence = facts.survey().one("os.name").orElse("Linux") + ", "
+                + facts.arch().map(Arch::id).orElse("?") + ", "
+                + facts.survey().one("res.cpus").orElse("?") + " CPU, "
+                + facts.survey()
+                        .number("res.memory-kib")
+                        .map(kib -> Math.round(kib / 1_048_576))
+                        .orElse(0L)
                 + " GiB";
         return new Probe.Satisfied(Outputs.of(Keys.facts(node.name()), facts), evidence);
     }
@@ -72,9 +83,15 @@ final class FactsStep implements Step, Scripted {
     /** What the next steps ask of it; those of the cluster ask the first server. */
     private List<RemoteCommand> soon() {
         String unit = Configs.unit(node);
-        Stream<RemoteCommand> own = Stream.of(NodeCommands.readFile(K3sPaths.SYSCTL), NodeCommands.readFile(K3sPaths.REGISTRIES), NodeCommands.readFile(K3sPaths.CONFIG),
-                NodeCommands.unitState(unit), NodeCommands.k3sProcess(unit));
-        Stream<String> credentials = node.equals(spec.firstServer()) ? Stream.of(K3sPaths.KUBECONFIG, K3sPaths.TOKEN, K3sPaths.AGENT_TOKEN) : Stream.of();
+        Stream<RemoteCommand> own = Stream.of(
+                NodeCommands.readFile(K3sPaths.SYSCTL),
+                NodeCommands.readFile(K3sPaths.REGISTRIES),
+                NodeCommands.readFile(K3sPaths.CONFIG),
+                NodeCommands.unitState(unit),
+                NodeCommands.k3sProcess(unit));
+        Stream<String> credentials = node.equals(spec.firstServer())
+                ? Stream.of(K3sPaths.KUBECONFIG, K3sPaths.TOKEN, K3sPaths.AGENT_TOKEN)
+                : Stream.of();
         return Stream.concat(own, credentials.map(NodeCommands::readFile)).toList();
     }
 
@@ -85,17 +102,34 @@ final class FactsStep implements Step, Scripted {
         }
         Optional<String> otherwise = leaves ? Optional.empty() : facts.k3s().otherwise(node);
         if (otherwise.isPresent()) {
-            return Optional.of(Problem.blocking(ProblemCode.NODE_CHANGED,
-                    Map.of("node", node.name(), "found", otherwise.get(), "required", NodeFacts.ExistingK3s.planned(node))));
+            return Optional.of(Problem.blocking(
+                    ProblemCode.NODE_CHANGED,
+                    Map.of(
+                            "node",
+                            node.name(),
+                            "found",
+                            otherwise.get(),
+                            "required",
+                            NodeFacts.ExistingK3s.planned(node))));
         }
         if (facts.interfaceOf(node.address()).isEmpty()) {
-            String found = facts.addresses().stream().map(has -> has.address().toString()).collect(Collectors.joining(", "));
+            String found = facts.addresses().stream()
+                    .map(has -> has.address().toString())
+                    .collect(Collectors.joining(", "));
             return Optional.of(Problem.blocking(
-                    ProblemCode.NODE_ADDRESS_MISSING, Map.of("node", node.name(), "address", node.address().toString(), "found", found)));
+                    ProblemCode.NODE_ADDRESS_MISSING,
+                    Map.of("node", node.name(), "address", node.address().toString(), "found", found)));
         }
         if (facts.arch().isEmpty()) {
             return Optional.of(Problem.blocking(
-                    ProblemCode.ARCH_NOT_OFFERED, Map.of("arch", facts.survey().one("os.machine").orElse("?"), "component", "k3s", "node", node.name())));
+                    ProblemCode.ARCH_NOT_OFFERED,
+                    Map.of(
+                            "arch",
+                            facts.survey().one("os.machine").orElse("?"),
+                            "component",
+                            "k3s",
+                            "node",
+                            node.name())));
         }
         return Optional.empty();
     }

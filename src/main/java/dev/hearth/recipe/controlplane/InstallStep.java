@@ -31,7 +31,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Runs k3s's own installer, which makes the service and the uninstall script; it starts nothing. After it the node is ready to start. */
+/**
+ * Runs k3s's own installer, which makes the service and the uninstall script; it starts nothing. After it the node is
+ * ready to start.
+ */
 final class InstallStep implements Step, Scripted {
     private final ClusterSpec spec;
     private final NodeSpec node;
@@ -51,8 +54,12 @@ final class InstallStep implements Step, Scripted {
         if (!spec.sources().registries().isEmpty()) {
             edges.add(Edge.hard(StepIds.registries(node), "registries"));
         }
-        return NodeStepInfo.onNode(StepIds.install(node), "k3s", node,
-                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(2), "systemctl show " + Configs.unit(node)), edges.toArray(Edge[]::new));
+        return NodeStepInfo.onNode(
+                StepIds.install(node),
+                "k3s",
+                node,
+                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(2), "systemctl show " + Configs.unit(node)),
+                edges.toArray(Edge[]::new));
     }
 
     @Override
@@ -66,7 +73,8 @@ final class InstallStep implements Step, Scripted {
         if (state.loaded() && state.enabled()) {
             return Probe.satisfied(Configs.unit(node) + ".service enabled");
         }
-        return new Probe.Needed(Configs.unit(node) + ".service " + (state.loaded() ? "disabled" : "absent"),
+        return new Probe.Needed(
+                Configs.unit(node) + ".service " + (state.loaded() ? "disabled" : "absent"),
                 List.of(new Change(Change.Verb.INSTALL, Configs.unit(node) + ".service", node.name())));
     }
 
@@ -79,7 +87,9 @@ final class InstallStep implements Step, Scripted {
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
-        String said = ports.shell(node).done(NodeCommands.installK3s(kind(), installer(context))).stdout();
+        String said = ports.shell(node)
+                .done(NodeCommands.installK3s(kind(), installer(context)))
+                .stdout();
         said.lines().forEach(context::log);
         // a removal that was given up may have left it to end for good
         ports.shell(node).done(NodeCommands.recall(Configs.unit(node)));
@@ -93,8 +103,16 @@ final class InstallStep implements Step, Scripted {
         try {
             return Secret.of(Files.readAllBytes(context.require(Keys.INSTALLER).file()));
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE,
-                    Map.of("path", context.require(Keys.INSTALLER).file().toString())).detail(String.valueOf(e.getMessage())), e);
+            throw new ProblemException(
+                    Problem.blocking(
+                                    ProblemCode.STORE_UNWRITABLE,
+                                    Map.of(
+                                            "path",
+                                            context.require(Keys.INSTALLER)
+                                                    .file()
+                                                    .toString()))
+                            .detail(String.valueOf(e.getMessage())),
+                    e);
         }
     }
 }

@@ -29,8 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Starts k3s on a node that joins through the VIP, and waits until it is a full member; the server where the cluster stands is one.
- * Servers join one at a time, each when those before it are voters: etcd takes one learner (docs/facts.md, k3s: joining).
+ * Starts k3s on a node that joins through the VIP, and waits until it is a full member; the server where the cluster
+ * stands is one. Servers join one at a time, each when those before it are voters: etcd takes one learner
+ * (docs/facts.md, k3s: joining).
  */
 final class JoinStep implements Step, Scripted {
     private final ClusterSpec spec;
@@ -45,39 +46,54 @@ final class JoinStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.api(spec), ControlPlane.throughApi(spec)), Edge.hard(StepIds.READY, "learner")));
+        List<Edge> edges = new ArrayList<>(List.of(
+                Edge.hard(StepIds.api(spec), ControlPlane.throughApi(spec)), Edge.hard(StepIds.READY, "learner")));
         if (node.adopted()) {
             edges.add(Edge.hard(StepIds.facts(node), "facts"));
         } else {
-            edges.addAll(List.of(Edge.hard(StepIds.install(node), "unit"), Edge.hard(StepIds.reload(node), "settings"), Edge.hard(StepIds.replace(node), "name")));
+            edges.addAll(List.of(
+                    Edge.hard(StepIds.install(node), "unit"),
+                    Edge.hard(StepIds.reload(node), "settings"),
+                    Edge.hard(StepIds.replace(node), "name")));
         }
         before().forEach(server -> edges.add(Edge.settled(StepIds.join(server), "learner")));
         Lock own = Lock.node(node.name());
-        return new StepInfo(StepIds.join(node), "join", node.name(), edges,
+        return new StepInfo(
+                StepIds.join(node),
+                "join",
+                node.name(),
+                edges,
                 node.role() == Role.SERVER ? Set.of(own, Lock.CLUSTER_MEMBERSHIP) : Set.of(own),
                 Patience.upTo(Duration.ofMinutes(8), Duration.ofSeconds(25), "Node " + node.name()));
     }
 
     @Override
     public List<Change> foreseen() {
-        return node.equals(spec.firstServer()) || node.adopted() ? List.of() : List.of(new Change(Change.Verb.JOIN, Configs.unit(node) + ".service", node.name()));
+        return node.equals(spec.firstServer()) || node.adopted()
+                ? List.of()
+                : List.of(new Change(Change.Verb.JOIN, Configs.unit(node) + ".service", node.name()));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Membership membership = Membership.of(spec, node, ports, context);
         if (node.adopted()) {
-            return membership.complete() ? Probe.satisfied(membership.toString()) : new Probe.Impossible(Adopted.away(node, membership.toString()));
+            return membership.complete()
+                    ? Probe.satisfied(membership.toString())
+                    : new Probe.Impossible(Adopted.away(node, membership.toString()));
         }
         NodeShell shell = ports.shell(node);
         UnitState state = shell.unit(Configs.unit(node));
         if (membership.complete() && state.running()) {
             return Probe.satisfied(membership.toString());
         }
-        before().stream().filter(server -> context.find(Keys.facts(server.name())).isPresent()).forEach(server -> context.rely(StepIds.join(server)));
+        before().stream()
+                .filter(server -> context.find(Keys.facts(server.name())).isPresent())
+                .forEach(server -> context.rely(StepIds.join(server)));
         Optional<Problem> cause = Starting.cause(context, node, shell, state);
         return cause.<Probe>map(Probe.Impossible::new)
-                .orElseGet(() -> Probe.needed(Configs.unit(node) + " " + state + ", " + membership,
+                .orElseGet(() -> Probe.needed(
+                        Configs.unit(node) + " " + state + ", " + membership,
                         new Change(Change.Verb.JOIN, Configs.unit(node) + ".service", node.name())));
     }
 

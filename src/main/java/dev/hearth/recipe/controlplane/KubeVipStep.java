@@ -42,7 +42,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Applies kube-vip's objects. Before the address is announced for the first time it asks the LAN whether somebody else has it. */
+/**
+ * Applies kube-vip's objects. Before the address is announced for the first time it asks the LAN whether somebody else
+ * has it.
+ */
 final class KubeVipStep implements Step, Scripted {
     private final ClusterSpec spec;
     private final Releases.KubeVip release;
@@ -58,8 +61,13 @@ final class KubeVipStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.KUBE_VIP, "kube-vip",
-                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(2), "DaemonSet " + KubeVip.NAMESPACE + "/" + KubeVip.DAEMON_SET),
+        return NodeStepInfo.onCluster(
+                StepIds.KUBE_VIP,
+                "kube-vip",
+                Patience.upTo(
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(2),
+                        "DaemonSet " + KubeVip.NAMESPACE + "/" + KubeVip.DAEMON_SET),
                 List.of(Edge.hard(StepIds.CREDENTIALS, "api"), Edge.guidance(StepIds.READY, "ready")));
     }
 
@@ -107,15 +115,21 @@ final class KubeVipStep implements Step, Scripted {
 
     @Override
     public void script(Script script) {
-        Strangers.refuse(script, "kubectl -n " + KubeVip.NAMESPACE + " get daemonset " + KubeVip.DAEMON_SET + " >/dev/null 2>&1", spec.addresses().vip(), spec);
-        script.note("the interface is named when it is the same on all servers and kube-vip would not find it by their default routes");
+        Strangers.refuse(
+                script,
+                "kubectl -n " + KubeVip.NAMESPACE + " get daemonset " + KubeVip.DAEMON_SET + " >/dev/null 2>&1",
+                spec.addresses().vip(),
+                spec);
+        script.note(
+                "the interface is named when it is the same on all servers and kube-vip would not find it by their default routes");
         script.line("interfaces= routes=");
         for (NodeSpec server : spec.servers()) {
             script.line("interface=$(" + ShellWords.readable("interface_of", server.name(), server.address()) + ")");
             script.line("interfaces+=\"$interface\"$'\\n'");
             script.line("routes+=\"$(" + ShellWords.readable("default_route", server.name()) + ")\"$'\\n'");
         }
-        script.line("if [ \"$routes\" != \"$interfaces\" ] && [ \"$(printf %s \"$interfaces\" | sort -u | wc -l)\" -eq 1 ]; then");
+        script.line(
+                "if [ \"$routes\" != \"$interfaces\" ] && [ \"$(printf %s \"$interfaces\" | sort -u | wc -l)\" -eq 1 ]; then");
         script.margin(2);
         script.apply("kube-vip", manifests("$interface", EtcdTiming.planned(spec)), "interface");
         script.margin(0);
@@ -143,32 +157,52 @@ final class KubeVipStep implements Step, Scripted {
     private void refuseTakenAddress(StepContext context) throws ProblemException, InterruptedException {
         String vip = spec.addresses().vip().toString();
         Optional<LiveObject> there = AnyServer.ask(spec, ports, context, LiveKubeVip::container);
-        if (there.flatMap(container -> LiveKubeVip.setting(container, "address")).filter(vip::equals).isPresent()) {
+        if (there.flatMap(container -> LiveKubeVip.setting(container, "address"))
+                .filter(vip::equals)
+                .isPresent()) {
             return;
         }
         Optional<String> mac = Strangers.beside(spec.addresses().vip(), spec, ports, context);
         if (mac.isPresent()) {
-            throw Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", vip, "mac", mac.get())).asException();
+            throw Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", vip, "mac", mac.get()))
+                    .asException();
         }
     }
 
     /**
-     * With the network interface that kube-vip announces the address on. Where none is named, each server takes that of its first default route.
-     * So none is named where that is the right one everywhere (a server whose interface has another name may come later), and where the names differ.
-     * A kube-vip that stands keeps its setting until a server is seen that it is wrong for: another one restarts kube-vip on all of them.
+     * With the network interface that kube-vip announces the address on. Where none is named, each server takes that of
+     * its first default route. So none is named where that is the right one everywhere (a server whose interface has
+     * another name may come later), and where the names differ. A kube-vip that stands keeps its setting until a server
+     * is seen that it is wrong for: another one restarts kube-vip on all of them.
      */
-    private List<Manifest> manifests(ClusterApi api, StepContext context) throws ProblemException, InterruptedException {
-        List<NodeFacts> seen = spec.servers().stream().flatMap(server -> context.find(Keys.facts(server.name())).stream()).toList();
+    private List<Manifest> manifests(ClusterApi api, StepContext context)
+            throws ProblemException, InterruptedException {
+        List<NodeFacts> seen = spec.servers().stream()
+                .flatMap(server -> context.find(Keys.facts(server.name())).stream())
+                .toList();
         Set<String> names = spec.servers().stream()
-                .flatMap(server -> context.find(Keys.facts(server.name())).flatMap(found -> found.interfaceOf(server.address())).stream())
+                .flatMap(server ->
+                        context
+                                .find(Keys.facts(server.name()))
+                                .flatMap(found -> found.interfaceOf(server.address()))
+                                .stream())
                 .collect(Collectors.toSet());
-        boolean byRoute = names.size() != 1 || seen.stream().allMatch(facts -> facts.defaultRoute().filter(names::contains).isPresent());
+        boolean byRoute = names.size() != 1
+                || seen.stream()
+                        .allMatch(facts ->
+                                facts.defaultRoute().filter(names::contains).isPresent());
         EtcdTiming timing = EtcdTiming.of(spec, context);
         Optional<LiveObject> there = LiveKubeVip.container(api);
         if (there.isPresent()) {
             Optional<String> named = LiveKubeVip.setting(there.get(), "vip_interface");
-            boolean wrongRoute = !byRoute && seen.stream().anyMatch(facts -> facts.defaultRoute().filter(route -> !names.contains(route)).isPresent());
-            boolean right = named.isEmpty() ? !wrongRoute || seen.size() < spec.servers().size() : names.isEmpty() || names.equals(Set.of(named.get()));
+            boolean wrongRoute = !byRoute
+                    && seen.stream()
+                            .anyMatch(facts -> facts.defaultRoute()
+                                    .filter(route -> !names.contains(route))
+                                    .isPresent());
+            boolean right = named.isEmpty()
+                    ? !wrongRoute || seen.size() < spec.servers().size()
+                    : names.isEmpty() || names.equals(Set.of(named.get()));
             if (right) {
                 return manifests(named.orElse(null), timing);
             }
@@ -177,7 +211,8 @@ final class KubeVipStep implements Step, Scripted {
     }
 
     private List<Manifest> manifests(@Nullable String networkInterface, EtcdTiming timing) {
-        return made.computeIfAbsent(timing + " " + networkInterface,
+        return made.computeIfAbsent(
+                timing + " " + networkInterface,
                 any -> KubeVip.manifests(spec.addresses().vip(), networkInterface, release, timing.kubeVip()));
     }
 }

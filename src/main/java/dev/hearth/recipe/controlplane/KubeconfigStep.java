@@ -34,7 +34,9 @@ final class KubeconfigStep implements Step, Scripted {
     @Override
     public StepInfo info() {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.api(spec), ControlPlane.throughApi(spec))));
-        spec.servers().stream().filter(server -> !server.adopted()).forEach(server -> edges.add(Edge.settled(StepIds.reload(server), "renewed")));
+        spec.servers().stream()
+                .filter(server -> !server.adopted())
+                .forEach(server -> edges.add(Edge.settled(StepIds.reload(server), "renewed")));
         return NodeStepInfo.onCluster(StepIds.KUBECONFIG, "finish", Patience.none("context " + spec.name()), edges);
     }
 
@@ -45,14 +47,21 @@ final class KubeconfigStep implements Step, Scripted {
 
     @Override
     public List<Change> foreseen() {
-        return List.of(new Change(Change.Verb.WRITE, ports.kubeconfig().getFileName().toString(), "desktop"));
+        return List.of(
+                new Change(Change.Verb.WRITE, ports.kubeconfig().getFileName().toString(), "desktop"));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         return keptIsGood(context)
-                ? Probe.satisfied("context " + spec.name() + " -> https://" + spec.addresses().vip() + ":6443")
-                : Probe.needed("context " + spec.name() + " absent", new Change(Change.Verb.WRITE, ports.kubeconfig().getFileName().toString(), "desktop"));
+                ? Probe.satisfied("context " + spec.name() + " -> https://"
+                        + spec.addresses().vip() + ":6443")
+                : Probe.needed(
+                        "context " + spec.name() + " absent",
+                        new Change(
+                                Change.Verb.WRITE,
+                                ports.kubeconfig().getFileName().toString(),
+                                "desktop"));
     }
 
     @Override
@@ -67,17 +76,23 @@ final class KubeconfigStep implements Step, Scripted {
     }
 
     /**
-     * Every server signs an admin certificate of its own: what came from another one stays while the API takes it, and until there is one that holds
-     * for longer.
+     * Every server signs an admin certificate of its own: what came from another one stays while the API takes it, and
+     * until there is one that holds for longer.
      */
     private boolean keptIsGood(StepContext context) throws InterruptedException {
         String vip = spec.addresses().vip().toString();
         try {
             Secret kept = ports.kubeconfigs().load(ports.kubeconfig());
-            return ports.kubeconfigs().contains(ports.kubeconfig(), spec.name(), ports.apis().rewrite(kept, vip, spec.name()))
+            return ports.kubeconfigs()
+                            .contains(
+                                    ports.kubeconfig(),
+                                    spec.name(),
+                                    ports.apis().rewrite(kept, vip, spec.name()))
                     && !ports.apis().open(vip, kept).nodes().isEmpty()
-                    && !(K3sCertificate.renewable(kept, context.now()) && K3sCertificate.end(newest(context))
-                            .filter(K3sCertificate.end(kept).orElseThrow()::isBefore).isPresent());
+                    && !(K3sCertificate.renewable(kept, context.now())
+                            && K3sCertificate.end(newest(context))
+                                    .filter(K3sCertificate.end(kept).orElseThrow()::isBefore)
+                                    .isPresent());
         } catch (ProblemException e) {
             return false;
         }
@@ -87,7 +102,10 @@ final class KubeconfigStep implements Step, Scripted {
     private Secret newest(StepContext context) throws ProblemException, InterruptedException {
         Secret read = context.require(Keys.KUBECONFIG);
         return K3sCertificate.renewable(read, context.now())
-                ? ports.shell(context.require(Keys.STANDING).lead()).kubeconfig().orElse(read) : read;
+                ? ports.shell(context.require(Keys.STANDING).lead())
+                        .kubeconfig()
+                        .orElse(read)
+                : read;
     }
 
     private Secret wanted(StepContext context) throws ProblemException, InterruptedException {

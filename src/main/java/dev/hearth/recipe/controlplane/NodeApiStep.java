@@ -23,10 +23,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Sees that the API answers at the own address of an adopted server, where no address is shared: nobody announces it, and nothing moves it. */
+/**
+ * Sees that the API answers at the own address of an adopted server, where no address is shared: nobody announces it,
+ * and nothing moves it.
+ */
 final class NodeApiStep implements Step {
     /** A busy machine answers late: one silence is none. */
     private static final List<Duration> PATIENCE = List.of(Duration.ofSeconds(2), Duration.ofSeconds(4));
+
     private final ClusterSpec spec;
     private final NodeSpec node;
     private final Ports ports;
@@ -40,7 +44,10 @@ final class NodeApiStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.api(spec), "k3s", Patience.none("https://" + node.address() + ":6443/ping"),
+        return NodeStepInfo.onCluster(
+                StepIds.api(spec),
+                "k3s",
+                Patience.none("https://" + node.address() + ":6443/ping"),
                 List.of(Edge.hard(StepIds.CREDENTIALS, "api")));
     }
 
@@ -48,11 +55,15 @@ final class NodeApiStep implements Step {
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Ipv4 address = node.address();
         for (Duration patience : PATIENCE) {
-            if (ports.network().api(address, patience).filter(Network.ApiAnswer::pong).isPresent()) {
+            if (ports.network()
+                    .api(address, patience)
+                    .filter(Network.ApiAnswer::pong)
+                    .isPresent()) {
                 return new Probe.Satisfied(Outputs.of(Keys.VIP, address), address + " pong, " + node.name());
             }
         }
-        return new Probe.Impossible(Problem.blocking(ProblemCode.API_NODE_SILENT, Map.of("node", node.name(), "address", address.toString())));
+        return new Probe.Impossible(Problem.blocking(
+                ProblemCode.API_NODE_SILENT, Map.of("node", node.name(), "address", address.toString())));
     }
 
     @Override

@@ -32,8 +32,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Raises the kernel's limits on watched files where they are too low for a node full of pods (Debian's 128 instances run
- * out: "too many open files" in kubelet and in pods). Only what is too low is written.
+ * Raises the kernel's limits on watched files where they are too low for a node full of pods (Debian's 128 instances
+ * run out: "too many open files" in kubelet and in pods). Only what is too low is written.
  */
 final class PrepareStep implements Step, Scripted {
     private static final String MARK = "# Written by Hearth: limits for many pods\n";
@@ -55,7 +55,11 @@ final class PrepareStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onNode(StepIds.prepare(node), "nodes", node, Patience.none("cat " + K3sPaths.SYSCTL),
+        return NodeStepInfo.onNode(
+                StepIds.prepare(node),
+                "nodes",
+                node,
+                Patience.none("cat " + K3sPaths.SYSCTL),
                 Edge.hard(StepIds.facts(node), "facts"));
     }
 
@@ -65,7 +69,9 @@ final class PrepareStep implements Step, Scripted {
         List<String> why = new ArrayList<>();
         List<Change> changes = new ArrayList<>();
         if (!limited(context)) {
-            low(facts).keySet().forEach(key -> why.add(key + "=" + facts.sysctl(key).orElse(0L)));
+            low(facts)
+                    .keySet()
+                    .forEach(key -> why.add(key + "=" + facts.sysctl(key).orElse(0L)));
             changes.add(new Change(Change.Verb.WRITE, K3sPaths.SYSCTL, node.name()));
         }
         if (mirroredBefore()) {
@@ -73,11 +79,16 @@ final class PrepareStep implements Step, Scripted {
             changes.add(new Change(Change.Verb.WRITE, K3sPaths.REGISTRIES, node.name()));
         }
         return changes.isEmpty()
-                ? Probe.satisfied(LEAST.keySet().stream().map(key -> key + "=" + facts.sysctl(key).map(String::valueOf).orElse("?")).collect(Collectors.joining(" ")))
+                ? Probe.satisfied(LEAST.keySet().stream()
+                        .map(key -> key + "="
+                                + facts.sysctl(key).map(String::valueOf).orElse("?"))
+                        .collect(Collectors.joining(" ")))
                 : new Probe.Needed(String.join(" ", why), changes);
     }
 
-    /** The facts are of before this step acted. A file that was written and not loaded proves nothing at any other time. */
+    /**
+     * The facts are of before this step acted. A file that was written and not loaded proves nothing at any other time.
+     */
     private boolean limited(StepContext context) throws ProblemException, InterruptedException {
         Map<String, Long> low = low(context.require(Keys.facts(node.name())));
         return low.isEmpty() || (context.acted() && written().containsAll(low.keySet()));
@@ -85,13 +96,21 @@ final class PrepareStep implements Step, Scripted {
 
     /** The limits that Hearth's file has. */
     private Set<String> written() throws ProblemException, InterruptedException {
-        String text = ports.shell(node).read(K3sPaths.SYSCTL).filter(found -> found.startsWith(MARK)).orElse("");
+        String text = ports.shell(node)
+                .read(K3sPaths.SYSCTL)
+                .filter(found -> found.startsWith(MARK))
+                .orElse("");
         return LEAST.keySet().stream().filter(text::contains).collect(Collectors.toSet());
     }
 
     /** Whether mirrors of an older plan are there still. A file of somebody else's stays. */
     private boolean mirroredBefore() throws ProblemException, InterruptedException {
-        return !mirrored && ports.shell(node).read(K3sPaths.REGISTRIES).filter(RegistriesFile::ours).filter(text -> !text.equals(NO_MIRRORS.revealText())).isPresent();
+        return !mirrored
+                && ports.shell(node)
+                        .read(K3sPaths.REGISTRIES)
+                        .filter(RegistriesFile::ours)
+                        .filter(text -> !text.equals(NO_MIRRORS.revealText()))
+                        .isPresent();
     }
 
     @Override
@@ -108,7 +127,13 @@ final class PrepareStep implements Step, Scripted {
         if (!low.isEmpty()) {
             Set<String> keys = new TreeSet<>(written());
             keys.addAll(low);
-            shell.write(K3sPaths.SYSCTL, "0644", Secret.of(MARK + keys.stream().map(key -> key + " = " + LEAST.get(key) + "\n").collect(Collectors.joining())));
+            shell.write(
+                    K3sPaths.SYSCTL,
+                    "0644",
+                    Secret.of(MARK
+                            + keys.stream()
+                                    .map(key -> key + " = " + LEAST.get(key) + "\n")
+                                    .collect(Collectors.joining())));
             shell.done(NodeCommands.loadSysctl(K3sPaths.SYSCTL));
         }
         if (mirroredBefore()) {
@@ -119,7 +144,9 @@ final class PrepareStep implements Step, Scripted {
 
     private static Map<String, Long> low(NodeFacts facts) {
         return LEAST.entrySet().stream()
-                .filter(entry -> facts.sysctl(entry.getKey()).filter(value -> value < entry.getValue()).isPresent())
+                .filter(entry -> facts.sysctl(entry.getKey())
+                        .filter(value -> value < entry.getValue())
+                        .isPresent())
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, two) -> one, TreeMap::new));
     }
 }

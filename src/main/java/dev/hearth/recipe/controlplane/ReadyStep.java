@@ -30,13 +30,17 @@ final class ReadyStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.READY, "k3s", Patience.upTo(Duration.ofMinutes(5), Duration.ofSeconds(10), "Ready, EtcdIsVoter"),
+        return NodeStepInfo.onCluster(
+                StepIds.READY,
+                "k3s",
+                Patience.upTo(Duration.ofMinutes(5), Duration.ofSeconds(10), "Ready, EtcdIsVoter"),
                 List.of(Edge.hard(StepIds.CREDENTIALS, "api")));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
-        Membership membership = Membership.of(spec, context.require(Keys.STANDING).lead(), ports, context);
+        Membership membership =
+                Membership.of(spec, context.require(Keys.STANDING).lead(), ports, context);
         String evidence = membership.node().name() + " " + membership;
         return membership.complete() ? Probe.satisfied(evidence) : Probe.needed(evidence);
     }

@@ -23,7 +23,9 @@ import dev.hearth.recipe.shared.StepIds;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tells containerd which mirrors serve which image registry. It must be there before k3s starts: it is read at start. */
+/**
+ * Tells containerd which mirrors serve which image registry. It must be there before k3s starts: it is read at start.
+ */
 final class RegistriesStep implements Step, Scripted {
     private final NodeSpec node;
     private final Secret wanted;
@@ -37,7 +39,11 @@ final class RegistriesStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onNode(StepIds.registries(node), "k3s", node, Patience.none("cat " + K3sPaths.REGISTRIES),
+        return NodeStepInfo.onNode(
+                StepIds.registries(node),
+                "k3s",
+                node,
+                Patience.none("cat " + K3sPaths.REGISTRIES),
                 Edge.hard(StepIds.facts(node), "facts"));
     }
 
@@ -48,10 +54,11 @@ final class RegistriesStep implements Step, Scripted {
             return Probe.satisfied(K3sPaths.REGISTRIES);
         }
         if (text.isPresent() && !RegistriesFile.ours(text.get())) {
-            return new Probe.Impossible(
-                    Problem.blocking(ProblemCode.NODE_FILE_FOREIGN, Map.of("node", node.name(), "path", K3sPaths.REGISTRIES)));
+            return new Probe.Impossible(Problem.blocking(
+                    ProblemCode.NODE_FILE_FOREIGN, Map.of("node", node.name(), "path", K3sPaths.REGISTRIES)));
         }
-        return Probe.needed(K3sPaths.REGISTRIES + (text.isPresent() ? " differs" : " absent"),
+        return Probe.needed(
+                K3sPaths.REGISTRIES + (text.isPresent() ? " differs" : " absent"),
                 new Change(Change.Verb.WRITE, K3sPaths.REGISTRIES, node.name()));
     }
 

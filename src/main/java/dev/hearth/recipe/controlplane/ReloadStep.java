@@ -29,10 +29,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * k3s runs with what its files say. It reads them when it starts alone (docs/facts.md, k3s: starting), so a k3s that runs with anything else,
- * as its Node's annotation or the age of the files tells, is restarted: one node at a time, with quorum kept. What Hearth wrote before it was
- * ended, and what somebody else had restarted k3s with, are found alike. Its own certificates are renewed the same way: k3s does that when it
- * starts, and a k3s that never does ends with them.
+ * k3s runs with what its files say. It reads them when it starts alone (docs/facts.md, k3s: starting), so a k3s that
+ * runs with anything else, as its Node's annotation or the age of the files tells, is restarted: one node at a time,
+ * with quorum kept. What Hearth wrote before it was ended, and what somebody else had restarted k3s with, are found
+ * alike. Its own certificates are renewed the same way: k3s does that when it starts, and a k3s that never does ends
+ * with them.
  */
 final class ReloadStep implements Step {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -50,9 +51,18 @@ final class ReloadStep implements Step {
 
     @Override
     public StepInfo info() {
-        List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.CREDENTIALS, "api"), Edge.hard(StepIds.config(node), "config")));
-        edges.add(spec.sources().registries().isEmpty() ? Edge.settled(StepIds.prepare(node), "registries") : Edge.hard(StepIds.registries(node), "registries"));
-        return new StepInfo(StepIds.reload(node), "k3s", node.name(), edges, restart.locks(),
+        List<Edge> edges = new ArrayList<>(
+                List.of(Edge.hard(StepIds.CREDENTIALS, "api"), Edge.hard(StepIds.config(node), "config")));
+        edges.add(
+                spec.sources().registries().isEmpty()
+                        ? Edge.settled(StepIds.prepare(node), "registries")
+                        : Edge.hard(StepIds.registries(node), "registries"));
+        return new StepInfo(
+                StepIds.reload(node),
+                "k3s",
+                node.name(),
+                edges,
+                restart.locks(),
                 Patience.upTo(Duration.ofMinutes(8), Duration.ofSeconds(3), "k3s.io/node-args of Node " + node.name()));
     }
 
@@ -74,8 +84,11 @@ final class ReloadStep implements Step {
             return new Probe.Drifted(String.join("; ", reasons), List.of(restart.change()));
         }
         Optional<String> missing = context.acted() ? restart.missing(context) : Optional.empty();
-        return missing.<Probe>map(Probe::needed).orElseGet(() -> Probe.satisfied("runs with " + K3sPaths.CONFIG
-                + process.certified().map(until -> ", certificates until " + day(until)).orElse("")));
+        return missing.<Probe>map(Probe::needed)
+                .orElseGet(() -> Probe.satisfied("runs with " + K3sPaths.CONFIG
+                        + process.certified()
+                                .map(until -> ", certificates until " + day(until))
+                                .orElse("")));
     }
 
     private static LocalDate day(Instant time) {
@@ -87,12 +100,15 @@ final class ReloadStep implements Step {
         restart.begin(context);
     }
 
-    private List<String> reasons(K3sFlags wanted, ForeignSettings foreign, K3sProcess process, StepContext context) throws ProblemException, InterruptedException {
+    private List<String> reasons(K3sFlags wanted, ForeignSettings foreign, K3sProcess process, StepContext context)
+            throws ProblemException, InterruptedException {
         List<String> reasons = new ArrayList<>();
         Optional<K3sFlags> running = running(context);
         if (running.isPresent()) {
             List<String> differences = running.get().without(Configs.UNTOLD).differences(wanted).stream()
-                    .filter(key -> !foreign.keys().contains(key) || !running.get().includes(key, wanted)).toList();
+                    .filter(key ->
+                            !foreign.keys().contains(key) || !running.get().includes(key, wanted))
+                    .toList();
             if (!differences.isEmpty()) {
                 reasons.add("runs with another " + String.join(", ", differences));
             }
@@ -102,7 +118,8 @@ final class ReloadStep implements Step {
         if (process.unread(K3sPaths.REGISTRIES)) {
             reasons.add(K3sPaths.REGISTRIES + " is newer than the process");
         }
-        Optional<Instant> ending = process.certified().filter(until -> until.isBefore(context.now().plus(K3sCertificate.RENEWABLE)));
+        Optional<Instant> ending =
+                process.certified().filter(until -> until.isBefore(context.now().plus(K3sCertificate.RENEWABLE)));
         // There are weeks left: a server that is away is brought back first.
         if (ending.isPresent() && restart.permitted(context)) {
             reasons.add("certificates end " + day(ending.get()));
@@ -115,13 +132,19 @@ final class ReloadStep implements Step {
 
     /** Empty when the Node is not there yet, or says nothing of it. */
     private Optional<K3sFlags> running(StepContext context) throws ProblemException, InterruptedException {
-        return AnyServer.ask(spec, ports, context, api -> api.objects().get(NodeObjects.node(node))).flatMap(NodeObjects::flags);
+        return AnyServer.ask(spec, ports, context, api -> api.objects().get(NodeObjects.node(node)))
+                .flatMap(NodeObjects::flags);
     }
 
-    /** k3s adds the names that are missing in its certificate when it starts (docs/facts.md, k3s: names in the certificate). */
+    /**
+     * k3s adds the names that are missing in its certificate when it starts (docs/facts.md, k3s: names in the
+     * certificate).
+     */
     private Optional<String> unnamed() throws ProblemException, InterruptedException {
         List<String> missing = new ArrayList<>(Configs.ownSans(spec, node));
-        ports.network().api(node.address(), PATIENCE).ifPresentOrElse(answer -> missing.removeAll(answer.sans()), missing::clear);
+        ports.network()
+                .api(node.address(), PATIENCE)
+                .ifPresentOrElse(answer -> missing.removeAll(answer.sans()), missing::clear);
         return missing.isEmpty() ? Optional.empty() : Optional.of("certificate without " + String.join(", ", missing));
     }
 }

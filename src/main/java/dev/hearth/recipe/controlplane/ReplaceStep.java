@@ -36,14 +36,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A new machine in the place of a dead one, under its name: what the cluster still has of the old one goes first, or the new one would
- * be refused as a duplicate (docs/facts.md, k3s: joining). Only where the machine has no data of k3s and the Node is not Ready; a Node that is Ready
- * at this very address is one that the cluster has not missed yet, and one of this very machine had another address before. A server whose disk came
- * back empty is such a machine too, though k3s starts on it.
+ * A new machine in the place of a dead one, under its name: what the cluster still has of the old one goes first, or
+ * the new one would be refused as a duplicate (docs/facts.md, k3s: joining). Only where the machine has no data of k3s
+ * and the Node is not Ready; a Node that is Ready at this very address is one that the cluster has not missed yet, and
+ * one of this very machine had another address before. A server whose disk came back empty is such a machine too,
+ * though k3s starts on it.
  */
 final class ReplaceStep implements Step {
     /** kube-controller-manager calls a silent node Ready for 40 to 50 s. */
     private static final Duration MISSED = Duration.ofSeconds(90);
+
     private static final Duration BETWEEN = Duration.ofSeconds(5);
     private final ClusterSpec spec;
     private final NodeSpec node;
@@ -57,9 +59,13 @@ final class ReplaceStep implements Step {
 
     @Override
     public StepInfo info() {
-        return new StepInfo(StepIds.replace(node), "join", node.name(), List.of(Edge.hard(StepIds.uploadK3s(node), "replaced"), Edge.hard(StepIds.CREDENTIALS, "api")),
+        return new StepInfo(
+                StepIds.replace(node),
+                "join",
+                node.name(),
+                List.of(Edge.hard(StepIds.uploadK3s(node), "replaced"), Edge.hard(StepIds.CREDENTIALS, "api")),
                 node.role() == Role.SERVER ? Set.of(Lock.CLUSTER_MEMBERSHIP) : Set.of(),
-                        Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(1), "Node " + node.name()));
+                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(1), "Node " + node.name()));
     }
 
     @Override
@@ -72,16 +78,23 @@ final class ReplaceStep implements Step {
         if (left.isEmpty()) {
             return Probe.satisfied("Node " + node.name() + " absent");
         }
-        if (there.filter(NodeStatus::ready).isPresent() && !there.get().internalIps().contains(node.address().toString()) && !ended(there.get(), context)) {
+        if (there.filter(NodeStatus::ready).isPresent()
+                && !there.get().internalIps().contains(node.address().toString())
+                && !ended(there.get(), context)) {
             return new Probe.Impossible(Problem.blocking(ProblemCode.K3S_NODE_NAME_TAKEN, Map.of("node", node.name()))
                     .detail(String.join(", ", there.get().internalIps())));
         }
-        List<Change> changes = new ArrayList<>(left.stream().map(ref -> new Change(Change.Verb.REMOVE, ref.toString(), "cluster")).toList());
+        List<Change> changes = new ArrayList<>(left.stream()
+                .map(ref -> new Change(Change.Verb.REMOVE, ref.toString(), "cluster"))
+                .toList());
         if (ports.shell(node).unit(Configs.unit(node)).started()) {
             changes.add(new Change(Change.Verb.RESTART, Configs.unit(node) + ".service", node.name()));
         }
-        volumes(context).forEach(volume -> changes.add(new Change(Change.Verb.REMOVE, "for good: PersistentVolume " + volume.title(), node.name())));
-        String ready = there.map(found -> "Ready=" + found.conditions().getOrDefault("Ready", "-")).orElse("Node absent");
+        volumes(context)
+                .forEach(volume -> changes.add(
+                        new Change(Change.Verb.REMOVE, "for good: PersistentVolume " + volume.title(), node.name())));
+        String ready = there.map(found -> "Ready=" + found.conditions().getOrDefault("Ready", "-"))
+                .orElse("Node absent");
         return new Probe.Drifted("machine without data, " + ready, changes);
     }
 
@@ -97,7 +110,9 @@ final class ReplaceStep implements Step {
         }
         for (Duration waited = Duration.ZERO; lives(there(context), context); waited = waited.plus(BETWEEN)) {
             if (waited.compareTo(MISSED) > 0) {
-                throw Problem.blocking(ProblemCode.K3S_NODE_NAME_TAKEN, Map.of("node", node.name())).detail("Ready=True").asException();
+                throw Problem.blocking(ProblemCode.K3S_NODE_NAME_TAKEN, Map.of("node", node.name()))
+                        .detail("Ready=True")
+                        .asException();
             }
             context.progress((double) waited.toSeconds() / MISSED.toSeconds(), "Node " + node.name() + " Ready=True");
             context.pause(BETWEEN);
@@ -113,45 +128,58 @@ final class ReplaceStep implements Step {
     }
 
     /**
-     * Whether the Node, if there is one, is this very machine: it had data at the first look, or k3s has been started since. A server that was
-     * refused is started too, and has a folder for etcd's data, but none in it.
+     * Whether the Node, if there is one, is this very machine: it had data at the first look, or k3s has been started
+     * since. A server that was refused is started too, and has a folder for etcd's data, but none in it.
      */
     private boolean itself(StepContext context) throws ProblemException, InterruptedException {
-        return node.equals(context.require(Keys.STANDING).lead()) || data(context.require(Keys.facts(node.name())))
-                || (ports.shell(node).unit(Configs.unit(node)).started() && (node.role() == Role.AGENT || data(ports.shell(node).facts(spec.addresses().vip()))));
+        return node.equals(context.require(Keys.STANDING).lead())
+                || data(context.require(Keys.facts(node.name())))
+                || (ports.shell(node).unit(Configs.unit(node)).started()
+                        && (node.role() == Role.AGENT
+                                || data(ports.shell(node).facts(spec.addresses().vip()))));
     }
 
     private boolean data(NodeFacts facts) {
         return node.role() == Role.SERVER ? facts.k3s().member() : facts.k3s().data();
     }
 
-    private boolean lives(Optional<NodeStatus> there, StepContext context) throws ProblemException, InterruptedException {
+    private boolean lives(Optional<NodeStatus> there, StepContext context)
+            throws ProblemException, InterruptedException {
         return there.filter(NodeStatus::ready).isPresent() && !ended(there.get(), context);
     }
 
     /**
-     * Whether the Node is what this very machine was at another address. Machines that were copied from one another have the same id, but the other
-     * one answers.
+     * Whether the Node is what this very machine was at another address. Machines that were copied from one another
+     * have the same id, but the other one answers.
      */
     private boolean ended(NodeStatus there, StepContext context) throws ProblemException, InterruptedException {
-        Optional<String> machine = context.require(Keys.facts(node.name())).survey().one("id.machine");
+        Optional<String> machine =
+                context.require(Keys.facts(node.name())).survey().one("id.machine");
         if (machine.isEmpty()
-                || !machine.equals(AnyServer.ask(spec, ports, context, api -> api.objects().get(NodeObjects.node(node)))
-                .flatMap(found -> found.text("status", "nodeInfo", "machineID")))) {
+                || !machine.equals(
+                        AnyServer.ask(spec, ports, context, api -> api.objects().get(NodeObjects.node(node)))
+                                .flatMap(found -> found.text("status", "nodeInfo", "machineID")))) {
             return false;
         }
         return !Members.of(List.of(there), node, ports).silent().isEmpty();
     }
 
     private Optional<NodeStatus> there(StepContext context) throws ProblemException, InterruptedException {
-        return AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream().filter(found -> found.name().equals(node.name())).findFirst();
+        return AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream()
+                .filter(found -> found.name().equals(node.name()))
+                .findFirst();
     }
 
-    /** What only the old disk had: pods get such volumes again, with nothing in them. A server that has moved still has its own. */
+    /**
+     * What only the old disk had: pods get such volumes again, with nothing in them. A server that has moved still has
+     * its own.
+     */
     private List<LocalVolume> volumes(StepContext context) throws ProblemException, InterruptedException {
         List<LocalVolume> lost = new ArrayList<>();
-        for (LocalVolume volume : AnyServer.ask(spec, ports, context, api -> NodeVolumes.of(node.name(), api.objects()))) {
-            if (volume.path().isEmpty() || ports.shell(node).stamp(volume.path()).isEmpty()) {
+        for (LocalVolume volume :
+                AnyServer.ask(spec, ports, context, api -> NodeVolumes.of(node.name(), api.objects()))) {
+            if (volume.path().isEmpty()
+                    || ports.shell(node).stamp(volume.path()).isEmpty()) {
                 lost.add(volume);
             }
         }
@@ -159,11 +187,13 @@ final class ReplaceStep implements Step {
     }
 
     /** The Node, with which k3s takes the etcd member out, and the password of the machine that had it. */
-    private List<ObjectRef> left(Optional<NodeStatus> there, StepContext context) throws ProblemException, InterruptedException {
+    private List<ObjectRef> left(Optional<NodeStatus> there, StepContext context)
+            throws ProblemException, InterruptedException {
         List<ObjectRef> left = new ArrayList<>();
         there.ifPresent(found -> left.add(NodeObjects.node(node)));
         ObjectRef password = NodeObjects.password(node);
-        if (AnyServer.ask(spec, ports, context, api -> api.objects().get(password)).isPresent()) {
+        if (AnyServer.ask(spec, ports, context, api -> api.objects().get(password))
+                .isPresent()) {
             left.add(password);
         }
         return left;

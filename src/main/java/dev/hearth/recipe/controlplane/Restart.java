@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * k3s on one node ends and begins again, with the cluster's quorum kept: only while all other servers vote, and done only when this one
- * answers, is Ready and votes. Pods go on meanwhile.
+ * k3s on one node ends and begins again, with the cluster's quorum kept: only while all other servers vote, and done
+ * only when this one answers, is Ready and votes. Pods go on meanwhile.
  */
 public record Restart(ClusterSpec spec, NodeSpec node, Ports ports) {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -31,18 +31,24 @@ public record Restart(ClusterSpec spec, NodeSpec node, Ports ports) {
     /** What a step that restarts k3s holds. */
     public Set<Lock> locks() {
         Lock own = Lock.node(node.name());
-        return node.role() == Role.SERVER ? Set.of(own, Lock.ONE_RESTART, Lock.CLUSTER_MEMBERSHIP) : Set.of(own, Lock.ONE_RESTART);
+        return node.role() == Role.SERVER
+                ? Set.of(own, Lock.ONE_RESTART, Lock.CLUSTER_MEMBERSHIP)
+                : Set.of(own, Lock.ONE_RESTART);
     }
 
     /** With one server or two, nobody else can answer meanwhile. */
     public Change change() {
         boolean silence = node.role() == Role.SERVER && spec.quorum().tolerated() == 0;
-        return new Change(Change.Verb.RESTART, unit() + ".service" + (silence ? ", API silent for some seconds" : ""), node.name());
+        return new Change(
+                Change.Verb.RESTART,
+                unit() + ".service" + (silence ? ", API silent for some seconds" : ""),
+                node.name());
     }
 
     /** Whether {@link #permit} would allow it now. */
     boolean permitted(StepContext context) throws ProblemException, InterruptedException {
-        return node.role() == Role.AGENT || Members.of(spec, node, ports, context).othersAway().isEmpty();
+        return node.role() == Role.AGENT
+                || Members.of(spec, node, ports, context).othersAway().isEmpty();
     }
 
     /** @throws ProblemException RESTART_LOSES_QUORUM (Retry.SOON: who has just come back may vote in a moment) */
@@ -52,8 +58,19 @@ public record Restart(ClusterSpec spec, NodeSpec node, Ports ports) {
         }
         Members members = Members.of(spec, node, ports, context);
         if (!members.othersAway().isEmpty()) {
-            throw Problem.blocking(ProblemCode.RESTART_LOSES_QUORUM, Map.of("node", node.name(), "others", String.join(", ", members.othersAway()),
-                    "members", String.valueOf(members.now().servers()), "majority", String.valueOf(members.now().majority()))).retry(Retry.SOON).asException();
+            throw Problem.blocking(
+                            ProblemCode.RESTART_LOSES_QUORUM,
+                            Map.of(
+                                    "node",
+                                    node.name(),
+                                    "others",
+                                    String.join(", ", members.othersAway()),
+                                    "members",
+                                    String.valueOf(members.now().servers()),
+                                    "majority",
+                                    String.valueOf(members.now().majority())))
+                    .retry(Retry.SOON)
+                    .asException();
         }
     }
 
@@ -64,12 +81,14 @@ public record Restart(ClusterSpec spec, NodeSpec node, Ports ports) {
     }
 
     /**
-     * Starts it where it does not run. An agent that runs without a Node is restarted: a kubelet registers when it starts, and never again (a Node
-     * that somebody deleted, a snapshot from before it joined).
+     * Starts it where it does not run. An agent that runs without a Node is restarted: a kubelet registers when it
+     * starts, and never again (a Node that somebody deleted, a snapshot from before it joined).
      */
     public void start(StepContext context) throws ProblemException, InterruptedException {
         NodeShell shell = ports.shell(node);
-        if (node.role() == Role.AGENT && shell.unit(unit()).running() && Membership.of(spec, node, ports, context).status().isEmpty()) {
+        if (node.role() == Role.AGENT
+                && shell.unit(unit()).running()
+                && Membership.of(spec, node, ports, context).status().isEmpty()) {
             context.log("restart " + unit() + " on " + node.name() + ": no Node");
             shell.restart(unit());
         } else {
@@ -83,7 +102,11 @@ public record Restart(ClusterSpec spec, NodeSpec node, Ports ports) {
         if (!state.running()) {
             return Optional.of(unit() + " " + state);
         }
-        if (node.role() == Role.SERVER && ports.network().api(node.address(), PATIENCE).filter(Network.ApiAnswer::pong).isEmpty()) {
+        if (node.role() == Role.SERVER
+                && ports.network()
+                        .api(node.address(), PATIENCE)
+                        .filter(Network.ApiAnswer::pong)
+                        .isEmpty()) {
             return Optional.of("https://" + node.address() + ":6443/ping silent");
         }
         Membership membership = Membership.of(spec, node, ports, context);

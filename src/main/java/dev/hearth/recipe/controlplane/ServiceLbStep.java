@@ -22,8 +22,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Nothing of k3s's ServiceLB is left once all servers run without it: it would hold the ports of the nodes that MetalLB's Services
- * ask for, and write its own addresses into them (docs/facts.md, k3s: ServiceLB). k3s takes its DaemonSets away by itself; what stays is removed.
+ * Nothing of k3s's ServiceLB is left once all servers run without it: it would hold the ports of the nodes that
+ * MetalLB's Services ask for, and write its own addresses into them (docs/facts.md, k3s: ServiceLB). k3s takes its
+ * DaemonSets away by itself; what stays is removed.
  */
 final class ServiceLbStep implements Step {
     private static final String NAMESPACE = "kube-system";
@@ -40,7 +41,11 @@ final class ServiceLbStep implements Step {
     public StepInfo info() {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.CREDENTIALS, "api")));
         spec.servers().forEach(server -> edges.add(Edge.settled(StepIds.reload(server), "settings")));
-        return NodeStepInfo.onCluster(StepIds.SERVICE_LB, "k3s", Patience.upTo(Duration.ofMinutes(2), Duration.ofSeconds(1), "DaemonSet " + MARK), edges);
+        return NodeStepInfo.onCluster(
+                StepIds.SERVICE_LB,
+                "k3s",
+                Patience.upTo(Duration.ofMinutes(2), Duration.ofSeconds(1), "DaemonSet " + MARK),
+                edges);
     }
 
     @Override
@@ -51,8 +56,11 @@ final class ServiceLbStep implements Step {
         }
         // A server that still runs it makes them anew, and that server's own step has said why.
         spec.servers().forEach(server -> context.rely(StepIds.reload(server)));
-        return new Probe.Drifted(left.stream().map(ObjectRef::toString).collect(Collectors.joining(", ")),
-                left.stream().map(ref -> new Change(Change.Verb.REMOVE, ref.toString(), "cluster")).toList());
+        return new Probe.Drifted(
+                left.stream().map(ObjectRef::toString).collect(Collectors.joining(", ")),
+                left.stream()
+                        .map(ref -> new Change(Change.Verb.REMOVE, ref.toString(), "cluster"))
+                        .toList());
     }
 
     @Override
@@ -67,6 +75,9 @@ final class ServiceLbStep implements Step {
     }
 
     private List<ObjectRef> left(StepContext context) throws ProblemException, InterruptedException {
-        return AnyServer.ask(spec, ports, context, api -> api.objects().list("apps/v1", "DaemonSet", NAMESPACE, MARK)).stream().map(LiveObject::ref).toList();
+        return AnyServer.ask(spec, ports, context, api -> api.objects().list("apps/v1", "DaemonSet", NAMESPACE, MARK))
+                .stream()
+                .map(LiveObject::ref)
+                .toList();
     }
 }

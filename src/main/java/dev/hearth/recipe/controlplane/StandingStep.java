@@ -36,9 +36,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds out which servers have the cluster already. Only when every planned server says that it has none does one begin: a
- * server that could not be looked at may have it, and a cluster that begins twice is two clusters (docs/adr/0018). Acting takes away the marks of
- * a restore that has ended, and has servers that moved put etcd's data aside, so that they join anew.
+ * Finds out which servers have the cluster already. Only when every planned server says that it has none does one
+ * begin: a server that could not be looked at may have it, and a cluster that begins twice is two clusters
+ * (docs/adr/0018). Acting takes away the marks of a restore that has ended, and has servers that moved put etcd's data
+ * aside, so that they join anew.
  */
 final class StandingStep implements Step, Scripted {
     private final ClusterSpec spec;
@@ -51,8 +52,13 @@ final class StandingStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.STANDING, "k3s", Patience.upTo(Duration.ofSeconds(60), Duration.ofSeconds(1), K3sPaths.DATA),
-                spec.servers().stream().map(node -> Edge.settled(StepIds.facts(node), "facts")).toList());
+        return NodeStepInfo.onCluster(
+                StepIds.STANDING,
+                "k3s",
+                Patience.upTo(Duration.ofSeconds(60), Duration.ofSeconds(1), K3sPaths.DATA),
+                spec.servers().stream()
+                        .map(node -> Edge.settled(StepIds.facts(node), "facts"))
+                        .toList());
     }
 
     @Override
@@ -61,9 +67,14 @@ final class StandingStep implements Step, Scripted {
         if (!ended.isEmpty() && !context.acted()) {
             return EndedRestore.left(ended);
         }
-        Optional<Problem> unfinished = !ended.isEmpty() ? Optional.empty() : spec.servers().stream()
-                .map(node -> k3s(context, node).flatMap(NodeFacts.ExistingK3s::restore).map(mark -> unfinished(node, mark)))
-                .flatMap(Optional::stream).findFirst();
+        Optional<Problem> unfinished = !ended.isEmpty()
+                ? Optional.empty()
+                : spec.servers().stream()
+                        .map(node -> k3s(context, node)
+                                .flatMap(NodeFacts.ExistingK3s::restore)
+                                .map(mark -> unfinished(node, mark)))
+                        .flatMap(Optional::stream)
+                        .findFirst();
         if (unfinished.isPresent()) {
             return new Probe.Impossible(unfinished.get());
         }
@@ -73,11 +84,20 @@ final class StandingStep implements Step, Scripted {
         }
         Moved moved = Moved.of(spec, ports, context);
         List<NodeSpec> members = staying(all, context);
-        Optional<Problem> lost = moved.lost(all.size() + (int) spec.servers().stream().filter(node -> k3s(context, node).isEmpty()).count(), members, context);
+        Optional<Problem> lost = moved.lost(
+                all.size()
+                        + (int) spec.servers().stream()
+                                .filter(node -> k3s(context, node).isEmpty())
+                                .count(),
+                members,
+                context);
         if (lost.isPresent()) {
             return new Probe.Impossible(lost.get());
         }
-        NodeSpec lead = members.stream().filter(node -> k3s(context, node).filter(NodeFacts.ExistingK3s::active).isPresent()).findFirst()
+        NodeSpec lead = members.stream()
+                .filter(node ->
+                        k3s(context, node).filter(NodeFacts.ExistingK3s::active).isPresent())
+                .findFirst()
                 .orElse(members.getFirst());
         Optional<Problem> split = Foreign.among(spec, all, context);
         if (split.isPresent()) {
@@ -102,20 +122,31 @@ final class StandingStep implements Step, Scripted {
     }
 
     private List<NodeSpec> having(StepContext context) {
-        return spec.servers().stream().filter(node -> k3s(context, node).filter(k3s -> has(node, k3s)).isPresent()).toList();
+        return spec.servers().stream()
+                .filter(node -> k3s(context, node).filter(k3s -> has(node, k3s)).isPresent())
+                .toList();
     }
 
     /** Of those that have the cluster, the ones that are where it knows them. */
     private static List<NodeSpec> staying(List<NodeSpec> members, StepContext context) {
-        return members.stream().filter(node -> context.require(Keys.facts(node.name())).movedFrom(node).isEmpty()).toList();
+        return members.stream()
+                .filter(node ->
+                        context.require(Keys.facts(node.name())).movedFrom(node).isEmpty())
+                .toList();
     }
 
-    /** Whether a server has the cluster. Other hands may have put the data into a database outside; then k3s that runs is sign enough. */
+    /**
+     * Whether a server has the cluster. Other hands may have put the data into a database outside; then k3s that runs
+     * is sign enough.
+     */
     private static boolean has(NodeSpec node, NodeFacts.ExistingK3s k3s) {
         return k3s.serverData() || (node.adopted() && k3s.active());
     }
 
-    /** Servers with old data beside one with restored data would be two clusters: nothing is started before the restore has ended. */
+    /**
+     * Servers with old data beside one with restored data would be two clusters: nothing is started before the restore
+     * has ended.
+     */
     private static Problem unfinished(NodeSpec node, RestoreMark mark) {
         return Problem.blocking(ProblemCode.RESTORE_UNFINISHED, Map.of("node", node.name(), "name", mark.snapshot()));
     }
@@ -126,22 +157,32 @@ final class StandingStep implements Step, Scripted {
         if (k3s(context, first).isEmpty()) {
             return new Probe.Impossible(Problem.blocking(ProblemCode.CLUSTER_NOT_FOUND, Map.of("node", first.name())));
         }
-        if (spec.platform() != null && spec.platform().highAvailability() && spec.nodes().size() < MoreCopies.NODES) {
-            return new Probe.Impossible(Problem.blocking(ProblemCode.HIGH_AVAILABILITY_NODES, Map.of("nodes", String.valueOf(spec.nodes().size()))));
+        if (spec.platform() != null
+                && spec.platform().highAvailability()
+                && spec.nodes().size() < MoreCopies.NODES) {
+            return new Probe.Impossible(Problem.blocking(
+                    ProblemCode.HIGH_AVAILABILITY_NODES,
+                    Map.of("nodes", String.valueOf(spec.nodes().size()))));
         }
         spec.servers().forEach(node -> context.rely(StepIds.facts(node)));
         String vip = spec.addresses().vip().toString();
         Optional<String> mac = Strangers.at(spec.addresses().vip(), spec, first, ports);
         return mac.isPresent()
                 ? new Probe.Impossible(Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", vip, "mac", mac.get())))
-                : new Probe.Satisfied(Outputs.of(Keys.STANDING, new Standing(first, false)).with(Keys.AGENT_TOKEN, ServerTokens.fresh()), "none, " + vip + " free");
+                : new Probe.Satisfied(
+                        Outputs.of(Keys.STANDING, new Standing(first, false))
+                                .with(Keys.AGENT_TOKEN, ServerTokens.fresh()),
+                        "none, " + vip + " free");
     }
 
     @Override
     public void script(Script script) {
         String first = spec.firstServer().name();
-        script.line("begins_only " + ShellWords.readable(spec.servers().stream().map(NodeSpec::name).toArray()));
-        Strangers.refuse(script, "begun " + ShellWords.readable(first), spec.addresses().vip(), spec);
+        script.line("begins_only "
+                + ShellWords.readable(
+                        spec.servers().stream().map(NodeSpec::name).toArray()));
+        Strangers.refuse(
+                script, "begun " + ShellWords.readable(first), spec.addresses().vip(), spec);
         script.note("what agents join with; no server joins with it");
         script.line("agent_token=$(agent_password " + ShellWords.readable(first) + ")");
     }

@@ -34,8 +34,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Starts k3s on the server where the cluster begins, and waits until it says that it is started. Where one runs already, that will do. Where k3s
- * was stopped on so many servers that etcd has no majority, they start together: one alone would wait for the others for ever.
+ * Starts k3s on the server where the cluster begins, and waits until it says that it is started. Where one runs
+ * already, that will do. Where k3s was stopped on so many servers that etcd has no majority, they start together: one
+ * alone would wait for the others for ever.
  */
 final class StartServerStep implements Step, Scripted {
     private final ClusterSpec spec;
@@ -52,12 +53,17 @@ final class StartServerStep implements Step, Scripted {
     public StepInfo info() {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.STANDING, "standing"), first(spec.firstServer())));
         spec.servers().stream().skip(1).forEach(server -> edges.add(Edge.settled(StepIds.facts(server), "facts")));
-        return NodeStepInfo.onCluster(StepIds.START_SERVER, "k3s", Patience.upTo(Duration.ofMinutes(5), Duration.ofSeconds(20), "systemctl show k3s"), edges);
+        return NodeStepInfo.onCluster(
+                StepIds.START_SERVER,
+                "k3s",
+                Patience.upTo(Duration.ofMinutes(5), Duration.ofSeconds(20), "systemctl show k3s"),
+                edges);
     }
 
     @Override
     public List<Change> foreseen() {
-        return List.of(new Change(Change.Verb.START, "k3s.service", spec.firstServer().name()));
+        return List.of(
+                new Change(Change.Verb.START, "k3s.service", spec.firstServer().name()));
     }
 
     @Override
@@ -76,13 +82,17 @@ final class StartServerStep implements Step, Scripted {
             context.rely(StepIds.install(node));
         }
         Optional<Problem> cause = Starting.cause(context, node, shell, state);
-        Optional<Problem> lost = cause.isEmpty() && context.acted() && stopped.isEmpty() ? LostQuorum.of(spec, ports, context) : Optional.empty();
+        Optional<Problem> lost = cause.isEmpty() && context.acted() && stopped.isEmpty()
+                ? LostQuorum.of(spec, ports, context)
+                : Optional.empty();
         if (lost.isPresent()) {
             return new Probe.Hindered(node.name() + " k3s " + state, lost.get());
         }
         List<Change> changes = Stream.concat(state.running() ? Stream.empty() : Stream.of(node), stopped.stream())
-                .map(server -> new Change(Change.Verb.START, "k3s.service", server.name())).toList();
-        return cause.<Probe>map(Probe.Impossible::new).orElseGet(() -> new Probe.Needed(node.name() + " k3s " + state, changes));
+                .map(server -> new Change(Change.Verb.START, "k3s.service", server.name()))
+                .toList();
+        return cause.<Probe>map(Probe.Impossible::new)
+                .orElseGet(() -> new Probe.Needed(node.name() + " k3s " + state, changes));
     }
 
     @Override
@@ -94,7 +104,10 @@ final class StartServerStep implements Step, Scripted {
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
-        if (spec.servers().stream().allMatch(server -> k3s(context, server).filter(k3s -> !k3s.member() && k3s.authority().isEmpty()).isPresent())) {
+        if (spec.servers().stream()
+                .allMatch(server -> k3s(context, server)
+                        .filter(k3s -> !k3s.member() && k3s.authority().isEmpty())
+                        .isPresent())) {
             // A new cluster: what opened one of the same name before would make it look like another's.
             ports.kubeconfigs().putAway(ports.kubeconfig());
             if (!ports.artifacts().releases(spec.sources()).equals(releases)) {
@@ -111,12 +124,15 @@ final class StartServerStep implements Step, Scripted {
     }
 
     /**
-     * The other members whose k3s does not run, when etcd has no majority without them; otherwise their turn comes when they join. A server that
-     * could not be looked at may be a member.
+     * The other members whose k3s does not run, when etcd has no majority without them; otherwise their turn comes when
+     * they join. A server that could not be looked at may be a member.
      */
     private List<NodeSpec> stopped(StepContext context) throws ProblemException, InterruptedException {
         NodeSpec lead = lead(context);
-        List<NodeSpec> members = spec.servers().stream().filter(server -> k3s(context, server).filter(k3s -> !k3s.member()).isEmpty()).toList();
+        List<NodeSpec> members = spec.servers().stream()
+                .filter(server ->
+                        k3s(context, server).filter(k3s -> !k3s.member()).isEmpty())
+                .toList();
         List<NodeSpec> stopped = new ArrayList<>();
         int up = 0;
         for (NodeSpec server : members) {
@@ -124,7 +140,9 @@ final class StartServerStep implements Step, Scripted {
             if (k3s.isEmpty()) {
                 continue;
             }
-            if (server.equals(lead) || k3s.get().active() || ports.shell(server).unit(K3sPaths.SERVER_UNIT).started()) {
+            if (server.equals(lead)
+                    || k3s.get().active()
+                    || ports.shell(server).unit(K3sPaths.SERVER_UNIT).started()) {
                 up++;
             } else if (!server.adopted() && k3s.get().units().contains(K3sPaths.SERVER_UNIT)) {
                 stopped.add(server);
@@ -133,11 +151,18 @@ final class StartServerStep implements Step, Scripted {
         return stopped.isEmpty() || new Quorum(members.size()).spare(up) >= 0 || answers(lead) ? List.of() : stopped;
     }
 
-    /** An API that is ready has its majority, whatever data lies on other servers: what a restored cluster left behind must not come to life. */
+    /**
+     * An API that is ready has its majority, whatever data lies on other servers: what a restored cluster left behind
+     * must not come to life.
+     */
     private boolean answers(NodeSpec lead) throws ProblemException, InterruptedException {
         Optional<Secret> kubeconfig = ports.shell(lead).kubeconfig();
         try {
-            return kubeconfig.isPresent() && !ports.apis().open(lead.address().toString(), kubeconfig.get()).version().isEmpty();
+            return kubeconfig.isPresent()
+                    && !ports.apis()
+                            .open(lead.address().toString(), kubeconfig.get())
+                            .version()
+                            .isEmpty();
         } catch (ProblemException e) {
             return false;
         }
@@ -148,7 +173,9 @@ final class StartServerStep implements Step, Scripted {
     }
 
     private static Edge first(NodeSpec server) {
-        return server.adopted() ? Edge.settled(StepIds.facts(server), "unit") : Edge.settled(StepIds.install(server), "unit");
+        return server.adopted()
+                ? Edge.settled(StepIds.facts(server), "unit")
+                : Edge.settled(StepIds.install(server), "unit");
     }
 
     private static NodeSpec lead(StepContext context) {

@@ -16,15 +16,22 @@ final class Starting {
     private Starting() {}
 
     /**
-     * The cause that waiting does not mend. It is looked for once the service has come back twice since we started it: an older
-     * failure, or the first one, may be over. A member that etcd does not know at its address never ends: k3s only says so, over and over.
+     * The cause that waiting does not mend. It is looked for once the service has come back twice since we started it:
+     * an older failure, or the first one, may be over. A member that etcd does not know at its address never ends: k3s
+     * only says so, over and over.
      */
-    static Optional<Problem> cause(StepContext context, NodeSpec node, NodeShell shell, UnitState state) throws ProblemException, InterruptedException {
+    static Optional<Problem> cause(StepContext context, NodeSpec node, NodeShell shell, UnitState state)
+            throws ProblemException, InterruptedException {
         if (!context.acted() || state.running()) {
             return Optional.empty();
         }
         boolean failing = state.restarts() >= 2 || state.active().equals("failed");
-        boolean member = context.find(Keys.facts(node.name())).filter(facts -> facts.k3s().member()).isPresent();
-        return failing || member ? shell.journalSign(Configs.unit(node)).filter(sign -> failing || sign.code() == ProblemCode.K3S_NOT_MEMBER) : Optional.empty();
+        boolean member = context.find(Keys.facts(node.name()))
+                .filter(facts -> facts.k3s().member())
+                .isPresent();
+        return failing || member
+                ? shell.journalSign(Configs.unit(node))
+                        .filter(sign -> failing || sign.code() == ProblemCode.K3S_NOT_MEMBER)
+                : Optional.empty();
     }
 }

@@ -34,8 +34,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The proof, asked through the VIP: every node Ready, every server a voter, kube-vip on all of them. After a removal, who was away before may be so
- * still. Acting lets pods back on planned nodes that a removal had kept them off.
+ * The proof, asked through the VIP: every node Ready, every server a voter, kube-vip on all of them. After a removal,
+ * who was away before may be so still. Acting lets pods back on planned nodes that a removal had kept them off.
  */
 final class VerifyStep implements Step, Scripted {
     private static final List<String> PRESSURES = List.of("DiskPressure", "MemoryPressure", "PIDPressure");
@@ -51,8 +51,14 @@ final class VerifyStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.VERIFY, "finish",
-                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(5), "https://" + spec.addresses().vip() + ":6443"), edges);
+        return NodeStepInfo.onCluster(
+                StepIds.VERIFY,
+                "finish",
+                Patience.upTo(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(5),
+                        "https://" + spec.addresses().vip() + ":6443"),
+                edges);
     }
 
     @Override
@@ -63,7 +69,11 @@ final class VerifyStep implements Step, Scripted {
         Set<String> before = context.find(Keys.BEFORE).map(Members::away).orElse(Set.of());
         List<String> away = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
-            Membership membership = new Membership(node, found.stream().filter(status -> status.name().equals(node.name())).findFirst());
+            Membership membership = new Membership(
+                    node,
+                    found.stream()
+                            .filter(status -> status.name().equals(node.name()))
+                            .findFirst());
             if (!membership.complete() && before.contains(node.name())) {
                 away.add(node.name());
             } else if (!membership.complete()) {
@@ -72,36 +82,59 @@ final class VerifyStep implements Step, Scripted {
         }
         List<NodeStatus> returned = returned(found);
         if (!returned.isEmpty()) {
-            return new Probe.Drifted("kept for a removal that did not end: " + returned.stream().map(NodeStatus::name).collect(Collectors.joining(", ")),
-                    returned.stream().map(node -> new Change(Change.Verb.CHANGE, NodeObjects.node(node.name()) + " schedulable", "cluster")).toList());
+            return new Probe.Drifted(
+                    "kept for a removal that did not end: "
+                            + returned.stream().map(NodeStatus::name).collect(Collectors.joining(", ")),
+                    returned.stream()
+                            .map(node -> new Change(
+                                    Change.Verb.CHANGE, NodeObjects.node(node.name()) + " schedulable", "cluster"))
+                            .toList());
         }
         Optional<RolloutStatus> kubeVip = api.daemonSet(KubeVip.NAMESPACE, KubeVip.DAEMON_SET);
         if (!spec.adopted() && kubeVip.filter(status -> complete(status, away)).isEmpty()) {
-            missing.add(KubeVip.DAEMON_SET + " " + kubeVip.map(status -> status.ready() + "/" + status.wanted()).orElse("absent"));
+            missing.add(KubeVip.DAEMON_SET + " "
+                    + kubeVip.map(status -> status.ready() + "/" + status.wanted())
+                            .orElse("absent"));
         }
         long ready = found.stream().filter(NodeStatus::ready).count();
         long voters = found.stream().filter(NodeStatus::etcdVoter).count();
         if (missing.isEmpty()) {
             Optional<NodeSpec> own = spec.apiNode();
-            String address = own.isPresent() ? "API " + own.get().address() + " of " + own.get().name()
-                    : "VIP " + spec.addresses().vip() + " on " + api.leaseHolder(KubeVip.NAMESPACE, KubeVip.LEASE).orElse("?");
-            return Probe.satisfied(ready + " Ready, " + voters + " voters, " + address + (away.isEmpty() ? "" : "; away as before: " + String.join(", ", away)));
+            String address = own.isPresent()
+                    ? "API " + own.get().address() + " of " + own.get().name()
+                    : "VIP " + spec.addresses().vip() + " on "
+                            + api.leaseHolder(KubeVip.NAMESPACE, KubeVip.LEASE).orElse("?");
+            return Probe.satisfied(ready + " Ready, " + voters + " voters, " + address
+                    + (away.isEmpty() ? "" : "; away as before: " + String.join(", ", away)));
         }
         String words = String.join("; ", missing);
-        return found.stream().map(VerifyStep::pressed).flatMap(Optional::stream).findFirst()
-                .<Probe>map(problem -> new Probe.Hindered(words + "; " + problem.args(), problem)).orElseGet(() -> Probe.needed(words));
+        return found.stream()
+                .map(VerifyStep::pressed)
+                .flatMap(Optional::stream)
+                .findFirst()
+                .<Probe>map(problem -> new Probe.Hindered(words + "; " + problem.args(), problem))
+                .orElseGet(() -> Probe.needed(words));
     }
 
     /** The DaemonSet wants a pod on a server that is away too. */
     private boolean complete(RolloutStatus status, List<String> away) {
-        int without = (int) spec.servers().stream().map(NodeSpec::name).filter(away::contains).count();
+        int without = (int) spec.servers().stream()
+                .map(NodeSpec::name)
+                .filter(away::contains)
+                .count();
         return status.complete() || (without > 0 && status.ready() > 0 && status.ready() >= status.wanted() - without);
     }
 
-    /** What the kubelet of a node is short of: then it starts no pods, and puts some out (Kubernetes, "Node-pressure Eviction"). */
+    /**
+     * What the kubelet of a node is short of: then it starts no pods, and puts some out (Kubernetes, "Node-pressure
+     * Eviction").
+     */
     private static Optional<Problem> pressed(NodeStatus node) {
-        return PRESSURES.stream().filter(kind -> "True".equals(node.conditions().get(kind))).findFirst()
-                .map(kind -> Problem.blocking(ProblemCode.NODE_PRESSURE, Map.of("node", node.name(), "pressure", kind)));
+        return PRESSURES.stream()
+                .filter(kind -> "True".equals(node.conditions().get(kind)))
+                .findFirst()
+                .map(kind ->
+                        Problem.blocking(ProblemCode.NODE_PRESSURE, Map.of("node", node.name(), "pressure", kind)));
     }
 
     @Override
@@ -113,7 +146,10 @@ final class VerifyStep implements Step, Scripted {
     /** Nodes of the plan that a removal had kept pods off, before it was stopped. */
     private List<NodeStatus> returned(List<NodeStatus> found) {
         Set<String> planned = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
-        return found.stream().filter(NodeStatus::leaving).filter(node -> planned.contains(node.name())).toList();
+        return found.stream()
+                .filter(NodeStatus::leaving)
+                .filter(node -> planned.contains(node.name()))
+                .toList();
     }
 
     /** Uncordons them; what else is missing is waited for. */

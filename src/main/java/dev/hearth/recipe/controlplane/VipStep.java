@@ -42,9 +42,17 @@ final class VipStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(StepIds.VIP, "kube-vip",
-                Patience.upTo(Duration.ofMinutes(4), Duration.ofSeconds(8), "https://" + spec.addresses().vip() + ":6443/ping"),
-                List.of(spec.adopted() ? Edge.hard(StepIds.CREDENTIALS, "api") : Edge.hard(StepIds.KUBE_VIP, "objects")));
+        return NodeStepInfo.onCluster(
+                StepIds.VIP,
+                "kube-vip",
+                Patience.upTo(
+                        Duration.ofMinutes(4),
+                        Duration.ofSeconds(8),
+                        "https://" + spec.addresses().vip() + ":6443/ping"),
+                List.of(
+                        spec.adopted()
+                                ? Edge.hard(StepIds.CREDENTIALS, "api")
+                                : Edge.hard(StepIds.KUBE_VIP, "objects")));
     }
 
     @Override
@@ -52,22 +60,40 @@ final class VipStep implements Step, Scripted {
         Ipv4 vip = spec.addresses().vip();
         Optional<Network.ApiAnswer> answer = ports.network().api(vip, Duration.ofSeconds(2));
         if (answer.isEmpty() || !answer.get().pong()) {
-            return silent(vip + " silent" + holder(context).map(name -> ", lease " + name).orElse(""), context);
+            return silent(
+                    vip + " silent"
+                            + holder(context).map(name -> ", lease " + name).orElse(""),
+                    context);
         }
         String expected = caHash(context.require(Keys.TOKEN).revealText());
         if (!answer.get().caSha256().equals(expected)) {
-            return new Probe.Impossible(Problem.blocking(ProblemCode.VIP_OTHER_CERTIFICATE,
-                    Map.of("vip", vip.toString(), "found", shorten(answer.get().caSha256()), "required", shorten(expected))));
+            return new Probe.Impossible(Problem.blocking(
+                    ProblemCode.VIP_OTHER_CERTIFICATE,
+                    Map.of(
+                            "vip",
+                            vip.toString(),
+                            "found",
+                            shorten(answer.get().caSha256()),
+                            "required",
+                            shorten(expected))));
         }
         if (!answer.get().sans().contains(vip.toString())) {
             return Probe.needed("SAN without " + vip + ": " + answer.get().sans());
         }
-        return new Probe.Satisfied(Outputs.of(Keys.VIP, vip), vip + " pong" + holder(context).map(name -> " from " + name).orElse(""));
+        return new Probe.Satisfied(
+                Outputs.of(Keys.VIP, vip),
+                vip + " pong" + holder(context).map(name -> " from " + name).orElse(""));
     }
 
     @Override
     public void script(Script script) {
-        script.await("the API answers at the shared address", "kubectl", "--server=" + Configs.shared(spec), "get", "--raw", "/readyz");
+        script.await(
+                "the API answers at the shared address",
+                "kubectl",
+                "--server=" + Configs.shared(spec),
+                "get",
+                "--raw",
+                "/readyz");
     }
 
     @Override
@@ -81,7 +107,8 @@ final class VipStep implements Step, Scripted {
             Optional<LiveObject> kubeVip = api.objects().get(LiveKubeVip.DAEMON_SET);
             return kubeVip.isPresent() ? PodTroubles.of(kubeVip.get(), api.objects()) : Optional.empty();
         });
-        return trouble.<Probe>map(found -> new Probe.Hindered(why + ", " + found.word(), found.problem())).orElseGet(() -> Probe.needed(why));
+        return trouble.<Probe>map(found -> new Probe.Hindered(why + ", " + found.word(), found.problem()))
+                .orElseGet(() -> Probe.needed(why));
     }
 
     private Optional<String> holder(StepContext context) throws ProblemException, InterruptedException {

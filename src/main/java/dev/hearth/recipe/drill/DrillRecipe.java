@@ -12,7 +12,9 @@ import dev.hearth.recipe.shared.Ports;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The failover of the shared address, rehearsed: the cluster is whole, the address moves, the cluster is whole again. */
+/**
+ * The failover of the shared address, rehearsed: the cluster is whole, the address moves, the cluster is whole again.
+ */
 public final class DrillRecipe {
     static final StepId FAILOVER = StepId.of("cluster/failover");
 

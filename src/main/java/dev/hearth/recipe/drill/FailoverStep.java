@@ -29,16 +29,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ends kube-vip's pod on the node that has the shared address, so that another one takes it, and measures from the desktop how long the
- * API did not answer there. Nothing else is touched: k3s and all pods go on, and the DaemonSet makes a new pod. A drill always drills.
+ * Ends kube-vip's pod on the node that has the shared address, so that another one takes it, and measures from the
+ * desktop how long the API did not answer there. Nothing else is touched: k3s and all pods go on, and the DaemonSet
+ * makes a new pod. A drill always drills.
  */
 final class FailoverStep implements Step {
     private static final Duration LONGEST = Duration.ofSeconds(60);
     /** Answers in a row that count as there again. */
     private static final int STEADY = 10;
+
     private static final int ATTEMPTS = 3;
     /** Whoever waits for the lease looks at it at most 4.4 s apart, and then tells the LAN. */
     private static final Duration LOOK = Duration.ofSeconds(5);
+
     private final ClusterSpec spec;
     private final Ports ports;
 
@@ -49,8 +52,15 @@ final class FailoverStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(DrillRecipe.FAILOVER, "kube-vip",
-                new Patience("https://" + spec.addresses().vip() + ":6443/ping", Duration.ofSeconds(1), Duration.ofSeconds(20), Duration.ofMinutes(3), 1),
+        return NodeStepInfo.onCluster(
+                DrillRecipe.FAILOVER,
+                "kube-vip",
+                new Patience(
+                        "https://" + spec.addresses().vip() + ":6443/ping",
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(20),
+                        Duration.ofMinutes(3),
+                        1),
                 List.of(Edge.hard(StepIds.ACCESS, "api")));
     }
 
@@ -61,15 +71,23 @@ final class FailoverStep implements Step {
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
-        Optional<LiveObject> daemons = AnyServer.ask(spec, ports, context, api -> api.objects().get(LiveKubeVip.DAEMON_SET));
-        RolloutStatus pods = AnyServer.ask(spec, ports, context, api -> api.daemonSet(KubeVip.NAMESPACE, KubeVip.DAEMON_SET)).orElse(new RolloutStatus(0, 0, 0));
+        Optional<LiveObject> daemons =
+                AnyServer.ask(spec, ports, context, api -> api.objects().get(LiveKubeVip.DAEMON_SET));
+        RolloutStatus pods = AnyServer.ask(
+                        spec, ports, context, api -> api.daemonSet(KubeVip.NAMESPACE, KubeVip.DAEMON_SET))
+                .orElse(new RolloutStatus(0, 0, 0));
         if (context.acted() && pods.complete()) {
-            return daemons.flatMap(found -> Failover.marked(found.texts("metadata", "annotations"))).map(Probe::satisfied).orElseGet(() -> Probe.needed("not measured"));
+            return daemons.flatMap(found -> Failover.marked(found.texts("metadata", "annotations")))
+                    .map(Probe::satisfied)
+                    .orElseGet(() -> Probe.needed("not measured"));
         }
         if (pods.wanted() < 2) {
-            return new Probe.Impossible(Problem.blocking(ProblemCode.DRILL_ONE_SERVER, Map.of("servers", String.valueOf(pods.wanted()))));
+            return new Probe.Impossible(
+                    Problem.blocking(ProblemCode.DRILL_ONE_SERVER, Map.of("servers", String.valueOf(pods.wanted()))));
         }
-        return new Probe.Needed("VIP on " + holder(context).orElse("?") + ", kube-vip " + pods, context.acted() ? List.of() : foreseen());
+        return new Probe.Needed(
+                "VIP on " + holder(context).orElse("?") + ", kube-vip " + pods,
+                context.acted() ? List.of() : foreseen());
     }
 
     @Override
@@ -82,7 +100,10 @@ final class FailoverStep implements Step {
             awaitAnswers(outage, context);
             Optional<String> to = holder(context).filter(node -> !node.equals(from));
             if (to.isPresent()) {
-                Failover measured = new Failover(from, to.get(), String.format(Locale.ROOT, "%.1f", outage.silent().toMillis() / 1e3));
+                Failover measured = new Failover(
+                        from,
+                        to.get(),
+                        String.format(Locale.ROOT, "%.1f", outage.silent().toMillis() / 1e3));
                 context.log(measured.toString());
                 AnyServer.ask(spec, ports, context, api -> {
                     api.objects().annotate(LiveKubeVip.DAEMON_SET, measured.mark());
@@ -92,7 +113,10 @@ final class FailoverStep implements Step {
             }
             context.log(from + " took the address back");
         }
-        throw Problem.blocking(ProblemCode.DRILL_NOT_MOVED, Map.of("vip", spec.addresses().vip().toString(), "node", from)).asException();
+        throw Problem.blocking(
+                        ProblemCode.DRILL_NOT_MOVED,
+                        Map.of("vip", spec.addresses().vip().toString(), "node", from))
+                .asException();
     }
 
     /** Only from whole to whole: with a pod or a server missing already, the drill would be the failure. */
@@ -100,23 +124,37 @@ final class FailoverStep implements Step {
         String missing = missing(context);
         for (Duration end = context.passed().plus(LONGEST); !missing.isEmpty(); missing = missing(context)) {
             if (context.passed().compareTo(end) > 0) {
-                throw Problem.blocking(ProblemCode.DRILL_NOT_WHOLE, Map.of("found", missing)).asException();
+                throw Problem.blocking(ProblemCode.DRILL_NOT_WHOLE, Map.of("found", missing))
+                        .asException();
             }
             context.pause(Duration.ofSeconds(1));
         }
     }
 
-    /** Each server is asked itself: the cluster calls one Ready, and the pod on it, for most of a minute after its power is gone. */
+    /**
+     * Each server is asked itself: the cluster calls one Ready, and the pod on it, for most of a minute after its power
+     * is gone.
+     */
     private String missing(StepContext context) throws ProblemException, InterruptedException {
         Members members = Members.of(spec, spec.firstServer(), ports, context);
-        Optional<RolloutStatus> pods = AnyServer.ask(spec, ports, context, api -> api.daemonSet(KubeVip.NAMESPACE, KubeVip.DAEMON_SET));
-        boolean whole = members.up() == members.now().servers() && pods.filter(RolloutStatus::complete).isPresent() && holder(context).isPresent();
-        return whole ? "" : members.up() + "/" + members.now().servers() + " voters, " + KubeVip.DAEMON_SET + " " + pods.map(RolloutStatus::toString).orElse("absent");
+        Optional<RolloutStatus> pods =
+                AnyServer.ask(spec, ports, context, api -> api.daemonSet(KubeVip.NAMESPACE, KubeVip.DAEMON_SET));
+        boolean whole = members.up() == members.now().servers()
+                && pods.filter(RolloutStatus::complete).isPresent()
+                && holder(context).isPresent();
+        return whole
+                ? ""
+                : members.up() + "/" + members.now().servers() + " voters, " + KubeVip.DAEMON_SET + " "
+                        + pods.map(RolloutStatus::toString).orElse("absent");
     }
 
     private void end(String node, StepContext context) throws ProblemException, InterruptedException {
-        List<LiveObject> pods = AnyServer.ask(spec, ports, context,
-                api -> api.objects().list("v1", "Pod", KubeVip.NAMESPACE, "app.kubernetes.io/name=" + KubeVip.DAEMON_SET));
+        List<LiveObject> pods = AnyServer.ask(
+                spec,
+                ports,
+                context,
+                api -> api.objects()
+                        .list("v1", "Pod", KubeVip.NAMESPACE, "app.kubernetes.io/name=" + KubeVip.DAEMON_SET));
         for (LiveObject pod : pods) {
             if (pod.text("spec", "nodeName").filter(node::equals).isPresent()) {
                 context.log("delete " + pod.ref());
@@ -131,15 +169,23 @@ final class FailoverStep implements Step {
     /** Until it answers steadily, and long enough that a lease that nobody gave back has run out. */
     private void awaitAnswers(Outage outage, StepContext context) throws ProblemException, InterruptedException {
         Duration begun = context.passed();
-        Duration lease = Duration.ofSeconds(EtcdTiming.of(spec, context).kubeVip().leaseSeconds()).plus(LOOK);
+        Duration lease = Duration.ofSeconds(
+                        EtcdTiming.of(spec, context).kubeVip().leaseSeconds())
+                .plus(LOOK);
         int inARow = 0;
         while (inARow < STEADY || context.passed().minus(begun).compareTo(lease) < 0) {
             inARow = outage.answers() ? inARow + 1 : 0;
             Duration passed = context.passed().minus(begun);
             context.progress((double) passed.toMillis() / LONGEST.toMillis(), inARow == 0 ? "silent" : "answers");
             if (passed.compareTo(LONGEST) > 0) {
-                throw Problem.blocking(ProblemCode.DRILL_VIP_SILENT,
-                        Map.of("vip", spec.addresses().vip().toString(), "seconds", String.valueOf(LONGEST.toSeconds()))).asException();
+                throw Problem.blocking(
+                                ProblemCode.DRILL_VIP_SILENT,
+                                Map.of(
+                                        "vip",
+                                        spec.addresses().vip().toString(),
+                                        "seconds",
+                                        String.valueOf(LONGEST.toSeconds())))
+                        .asException();
             }
         }
     }

@@ -46,7 +46,9 @@ final class Outage {
 
     private boolean pong() throws InterruptedException {
         try {
-            return network.api(address, PATIENCE).filter(Network.ApiAnswer::pong).isPresent();
+            return network.api(address, PATIENCE)
+                    .filter(Network.ApiAnswer::pong)
+                    .isPresent();
         } catch (ProblemException e) {
             return false;
         }

@@ -25,8 +25,15 @@ public final class AuthorityLook {
      * @throws ProblemException AUTHORITY_ABSENT, and as {@link OwnKubeconfig#of}
      */
     public static String of(ClusterSpec spec, Ports ports, Instant now) throws ProblemException, InterruptedException {
-        Optional<LiveObject> secret = AnyServer.ask(spec, ports, OwnKubeconfig.of(spec, ports, now), api -> api.objects().get(PrivateAuthority.SECRET));
-        return secret.flatMap(found -> found.text("data", "tls.crt")).map(text -> new String(Base64.getMimeDecoder().decode(text), StandardCharsets.US_ASCII))
-                .orElseThrow(() -> Problem.blocking(ProblemCode.AUTHORITY_ABSENT, Map.of("object", PrivateAuthority.SECRET.toString())).asException());
+        Optional<LiveObject> secret = AnyServer.ask(
+                spec,
+                ports,
+                OwnKubeconfig.of(spec, ports, now),
+                api -> api.objects().get(PrivateAuthority.SECRET));
+        return secret.flatMap(found -> found.text("data", "tls.crt"))
+                .map(text -> new String(Base64.getMimeDecoder().decode(text), StandardCharsets.US_ASCII))
+                .orElseThrow(() -> Problem.blocking(
+                                ProblemCode.AUTHORITY_ABSENT, Map.of("object", PrivateAuthority.SECRET.toString()))
+                        .asException());
     }
 }

@@ -47,20 +47,31 @@ public final class NewcomerLook {
      * Never fails: a cluster that does not answer is a finding.
      *
      * @param grown the plan with the new node in it
-     * @param planned that the new node gets, unless another minor runs, or other hands made the cluster: then it gets the one that runs
+     * @param planned that the new node gets, unless another minor runs, or other hands made the cluster: then it gets
+     *     the one that runs
      */
-    public static List<Finding> of(ClusterSpec grown, NodeSpec newcomer, Releases.K3s planned, Ports ports, Instant now) throws InterruptedException {
+    public static List<Finding> of(ClusterSpec grown, NodeSpec newcomer, Releases.K3s planned, Ports ports, Instant now)
+            throws InterruptedException {
         NewcomerLook look = new NewcomerLook(grown, newcomer);
         try {
             // The kubeconfig pins the cluster's own CA: whatever else answers at the address is refused here.
-            ClusterApi api = ports.apis().open(grown.addresses().vip().toString(), kubeconfig(grown, newcomer, ports, now));
+            ClusterApi api =
+                    ports.apis().open(grown.addresses().vip().toString(), kubeconfig(grown, newcomer, ports, now));
             List<NodeStatus> nodes = api.nodes();
             look.names(ports.network());
-            List<NodeStatus> others = nodes.stream().filter(node -> !look.itself(node)).toList();
+            List<NodeStatus> others =
+                    nodes.stream().filter(node -> !look.itself(node)).toList();
             look.health(others);
             look.taken(nodes);
-            look.version(others, others.stream().findFirst().map(NodeStatus::kubeletVersion)
-                    .map(runs -> grown.adopted() ? runs : planned.beside(runs).version()).orElse(planned.version()));
+            look.version(
+                    others,
+                    others.stream()
+                            .findFirst()
+                            .map(NodeStatus::kubeletVersion)
+                            .map(runs -> grown.adopted()
+                                    ? runs
+                                    : planned.beside(runs).version())
+                            .orElse(planned.version()));
             look.flags(others, api.objects());
         } catch (ProblemException e) {
             look.findings.add(new Finding("add.health", "", Status.BLOCKING, "", e.problem()));
@@ -69,9 +80,11 @@ public final class NewcomerLook {
     }
 
     /**
-     * Of this desktop; a cluster that was adopted, or that came by its recovery kit, has none here yet, and one may have ended: a server tells it.
+     * Of this desktop; a cluster that was adopted, or that came by its recovery kit, has none here yet, and one may
+     * have ended: a server tells it.
      */
-    private static Secret kubeconfig(ClusterSpec grown, NodeSpec newcomer, Ports ports, Instant now) throws ProblemException, InterruptedException {
+    private static Secret kubeconfig(ClusterSpec grown, NodeSpec newcomer, Ports ports, Instant now)
+            throws ProblemException, InterruptedException {
         try {
             return OwnKubeconfig.here(ports, now);
         } catch (ProblemException missing) {
@@ -99,33 +112,64 @@ public final class NewcomerLook {
         String vip = grown.addresses().vip().toString();
         Optional<Network.ApiAnswer> answer = network.api(grown.addresses().vip(), PATIENCE);
         if (answer.isPresent() && !answer.get().sans().contains(vip)) {
-            wrong("add.san", "", Status.BLOCKING, ProblemCode.ADD_SAN_MISSING, String.join(", ", answer.get().sans()), vip);
+            wrong(
+                    "add.san",
+                    "",
+                    Status.BLOCKING,
+                    ProblemCode.ADD_SAN_MISSING,
+                    String.join(", ", answer.get().sans()),
+                    vip);
         } else {
-            findings.add(new Finding("add.san", "", answer.isPresent() ? Status.OK : Status.NOT_CHECKED, answer.isPresent() ? vip : "", null));
+            findings.add(new Finding(
+                    "add.san",
+                    "",
+                    answer.isPresent() ? Status.OK : Status.NOT_CHECKED,
+                    answer.isPresent() ? vip : "",
+                    null));
         }
     }
 
     /** A member that is away, or still a learner, holds up whoever joins after it. */
     private void health(List<NodeStatus> nodes) {
-        String unwell = nodes.stream().filter(node -> !node.ready() || (node.etcdMember() && !node.etcdVoter()))
+        String unwell = nodes.stream()
+                .filter(node -> !node.ready() || (node.etcdMember() && !node.etcdVoter()))
                 .map(node -> node.name() + " Ready=" + node.conditions().getOrDefault("Ready", "-")
-                        + (node.etcdMember() ? " EtcdIsVoter=" + node.conditions().get("EtcdIsVoter") : ""))
+                        + (node.etcdMember()
+                                ? " EtcdIsVoter=" + node.conditions().get("EtcdIsVoter")
+                                : ""))
                 .collect(Collectors.joining(", "));
         if (unwell.isEmpty()) {
             findings.add(new Finding("add.health", "", Status.OK, nodes.size() + " Ready", null));
         } else {
-            wrong("add.health", "", Status.BLOCKING, ProblemCode.ADD_NOT_HEALTHY, unwell, "Ready=True EtcdIsVoter=True");
+            wrong(
+                    "add.health",
+                    "",
+                    Status.BLOCKING,
+                    ProblemCode.ADD_NOT_HEALTHY,
+                    unwell,
+                    "Ready=True EtcdIsVoter=True");
         }
     }
 
-    /** Of its name or its address there is another node; one with both is this very node, which another run or another hand has begun to add. */
+    /**
+     * Of its name or its address there is another node; one with both is this very node, which another run or another
+     * hand has begun to add.
+     */
     private void taken(List<NodeStatus> nodes) {
-        Optional<NodeStatus> other = nodes.stream().filter(node -> itself(node) ? !at(node) : at(node)).findFirst();
+        Optional<NodeStatus> other = nodes.stream()
+                .filter(node -> itself(node) ? !at(node) : at(node))
+                .findFirst();
         if (other.isPresent()) {
-            wrong("add.etcd", newcomer.name(), Status.BLOCKING, ProblemCode.ADD_NODE_TAKEN, other.get().name() + " " + String.join(", ", other.get().internalIps()),
+            wrong(
+                    "add.etcd",
+                    newcomer.name(),
+                    Status.BLOCKING,
+                    ProblemCode.ADD_NODE_TAKEN,
+                    other.get().name() + " " + String.join(", ", other.get().internalIps()),
                     newcomer.name() + " " + newcomer.address());
         } else {
-            findings.add(new Finding("add.etcd", newcomer.name(), Status.OK, newcomer.name() + " " + newcomer.address(), null));
+            findings.add(new Finding(
+                    "add.etcd", newcomer.name(), Status.OK, newcomer.name() + " " + newcomer.address(), null));
         }
     }
 
@@ -138,9 +182,14 @@ public final class NewcomerLook {
     }
 
     private void version(List<NodeStatus> nodes, String wanted) {
-        String found = nodes.stream().map(NodeStatus::kubeletVersion).distinct().sorted().collect(Collectors.joining(", "));
+        String found = nodes.stream()
+                .map(NodeStatus::kubeletVersion)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
         if (found.isEmpty() || found.equals(wanted)) {
-            findings.add(new Finding("add.skew", newcomer.name(), found.isEmpty() ? Status.NOT_CHECKED : Status.OK, found, null));
+            findings.add(new Finding(
+                    "add.skew", newcomer.name(), found.isEmpty() ? Status.NOT_CHECKED : Status.OK, found, null));
         } else if (nodes.stream().anyMatch(node -> !K3sVersion.sameMinor(node.kubeletVersion(), wanted))) {
             wrong("add.skew", newcomer.name(), Status.BLOCKING, ProblemCode.ADD_VERSION_SKEW, found, wanted);
         } else {
@@ -149,29 +198,54 @@ public final class NewcomerLook {
     }
 
     /**
-     * What k3s compares when a server joins, and what would take turns where servers disagree. No more than advice: a setting that is written
-     * out on one server and left to k3s on another may well be the same. Where the data is in no etcd, only agents can join.
+     * What k3s compares when a server joins, and what would take turns where servers disagree. No more than advice: a
+     * setting that is written out on one server and left to k3s on another may well be the same. Where the data is in
+     * no etcd, only agents can join.
      */
     private void flags(List<NodeStatus> nodes, ClusterObjects objects) throws ProblemException, InterruptedException {
         if (newcomer.role() == Role.SERVER && !nodes.isEmpty() && nodes.stream().noneMatch(NodeStatus::etcdMember)) {
-            findings.add(new Finding("add.flags", "", Status.BLOCKING, "EtcdIsVoter -",
-                    Problem.blocking(ProblemCode.ADOPT_NO_ETCD, Map.of("node", nodes.getFirst().name()))));
+            findings.add(new Finding(
+                    "add.flags",
+                    "",
+                    Status.BLOCKING,
+                    "EtcdIsVoter -",
+                    Problem.blocking(
+                            ProblemCode.ADOPT_NO_ETCD,
+                            Map.of("node", nodes.getFirst().name()))));
             return;
         }
         SortedMap<String, K3sFlags> servers = new TreeMap<>();
         for (NodeStatus node : nodes.stream().filter(NodeStatus::etcdMember).toList()) {
-            objects.get(NodeObjects.node(node.name())).flatMap(NodeObjects::flags).ifPresent(flags -> servers.put(node.name(), flags));
+            objects.get(NodeObjects.node(node.name()))
+                    .flatMap(NodeObjects::flags)
+                    .ifPresent(flags -> servers.put(node.name(), flags));
         }
         List<String> differences = Adopted.disagreements(servers);
         if (differences.isEmpty()) {
-            findings.add(new Finding("add.flags", "", servers.isEmpty() ? Status.NOT_CHECKED : Status.OK, String.join(", ", servers.keySet()), null));
+            findings.add(new Finding(
+                    "add.flags",
+                    "",
+                    servers.isEmpty() ? Status.NOT_CHECKED : Status.OK,
+                    String.join(", ", servers.keySet()),
+                    null));
         } else {
-            wrong("add.flags", "", Status.SHOULD_FIX, ProblemCode.ADD_FLAGS_DIFFER, String.join("; ", differences), String.join(" = ", servers.keySet()));
+            wrong(
+                    "add.flags",
+                    "",
+                    Status.SHOULD_FIX,
+                    ProblemCode.ADD_FLAGS_DIFFER,
+                    String.join("; ", differences),
+                    String.join(" = ", servers.keySet()));
         }
     }
 
     private void wrong(String check, String node, Status status, ProblemCode code, String found, String required) {
         Map<String, String> args = new TreeMap<>(Map.of("node", newcomer.name(), "found", found, "required", required));
-        findings.add(new Finding(check, node, status, found, status == Status.BLOCKING ? Problem.blocking(code, args) : Problem.warning(code, args)));
+        findings.add(new Finding(
+                check,
+                node,
+                status,
+                found,
+                status == Status.BLOCKING ? Problem.blocking(code, args) : Problem.warning(code, args)));
     }
 }

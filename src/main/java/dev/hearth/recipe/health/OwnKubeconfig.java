@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The kubeconfig of a cluster that stands, in its folder on this computer. Where another computer built the cluster it comes from a server
- * first; and again when it has ended, as each does after a year.
+ * The kubeconfig of a cluster that stands, in its folder on this computer. Where another computer built the cluster it
+ * comes from a server first; and again when it has ended, as each does after a year.
  */
 public final class OwnKubeconfig {
     private OwnKubeconfig() {}
@@ -26,8 +26,8 @@ public final class OwnKubeconfig {
     /**
      * It is kept once the API has taken it at the shared address, so that no other cluster's gets here.
      *
-     * @throws ProblemException KUBECONFIG_UNREADABLE when no server has one either, K3S_CERTIFICATE_ENDED when theirs has ended too; else
-     *     what keeps Hearth from asking them
+     * @throws ProblemException KUBECONFIG_UNREADABLE when no server has one either, K3S_CERTIFICATE_ENDED when theirs
+     *     has ended too; else what keeps Hearth from asking them
      */
     public static Secret of(ClusterSpec spec, Ports ports, Instant now) throws ProblemException, InterruptedException {
         try {
@@ -38,8 +38,8 @@ public final class OwnKubeconfig {
     }
 
     /**
-     * When the first of k3s's certificates ends, where that is due. This computer's kubeconfig tells it, unless all servers that can be asked have newer
-     * ones: a start of k3s renews its own alone.
+     * When the first of k3s's certificates ends, where that is due. This computer's kubeconfig tells it, unless all
+     * servers that can be asked have newer ones: a start of k3s renews its own alone.
      */
     static Optional<LocalDate> due(Secret own, ClusterSpec spec, Ports ports, Instant now) throws InterruptedException {
         Optional<LocalDate> here = K3sCertificate.due(own, now);
@@ -54,7 +54,8 @@ public final class OwnKubeconfig {
         return there.isEmpty() ? here : there.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
     }
 
-    private static Secret fetched(ProblemException absent, ClusterSpec spec, Ports ports, Instant now) throws ProblemException, InterruptedException {
+    private static Secret fetched(ProblemException absent, ClusterSpec spec, Ports ports, Instant now)
+            throws ProblemException, InterruptedException {
         ProblemException last = absent;
         for (NodeSpec server : spec.servers()) {
             try {
@@ -79,13 +80,16 @@ public final class OwnKubeconfig {
         return found;
     }
 
-    private static Secret kept(Secret found, NodeSpec server, ClusterSpec spec, Ports ports, Instant now) throws ProblemException, InterruptedException {
+    private static Secret kept(Secret found, NodeSpec server, ClusterSpec spec, Ports ports, Instant now)
+            throws ProblemException, InterruptedException {
         String vip = spec.addresses().vip().toString();
         Secret own = ports.apis().rewrite(found, vip, spec.name());
         try {
             ports.apis().open(vip, own).version();
         } catch (ProblemException e) {
-            throw K3sCertificate.ended(found, K3sPaths.KUBECONFIG + " (" + server.name() + ")", now).map(Problem::asException).orElse(e);
+            throw K3sCertificate.ended(found, K3sPaths.KUBECONFIG + " (" + server.name() + ")", now)
+                    .map(Problem::asException)
+                    .orElse(e);
         }
         ports.kubeconfigs().renew(ports.kubeconfig(), spec.name(), own);
         return own;

@@ -11,7 +11,10 @@ import dev.hearth.recipe.shared.Ports;
 import dev.hearth.recipe.shared.SideBySide;
 import java.util.Optional;
 
-/** Whether the planned machines still are those of the cluster: a run would leave one out that is not, and go on with the others. */
+/**
+ * Whether the planned machines still are those of the cluster: a run would leave one out that is not, and go on with
+ * the others.
+ */
 public final class SameCluster {
     private SameCluster() {}
 
@@ -21,7 +24,9 @@ public final class SameCluster {
      * @throws ProblemException SSH_HOST_KEY_CHANGED, NODE_FOREIGN_K3S, SERVER_BEGAN_ANEW, CLUSTER_IS_ANOTHER
      */
     public static void require(ClusterSpec spec, Ports ports) throws ProblemException, InterruptedException {
-        Optional<Problem> other = SideBySide.all(spec.nodes(), node -> other(spec, node, ports)).stream().flatMap(Optional::stream).findFirst();
+        Optional<Problem> other = SideBySide.all(spec.nodes(), node -> other(spec, node, ports)).stream()
+                .flatMap(Optional::stream)
+                .findFirst();
         if (other.isPresent()) {
             throw other.get().asException();
         }
@@ -29,7 +34,8 @@ public final class SameCluster {
 
     private static Optional<Problem> other(ClusterSpec spec, NodeSpec node, Ports ports) throws InterruptedException {
         try {
-            return Foreign.problem(spec, node, ports.shell(node).facts(spec.addresses().vip()), ports);
+            return Foreign.problem(
+                    spec, node, ports.shell(node).facts(spec.addresses().vip()), ports);
         } catch (ProblemException e) {
             return Optional.of(e.problem()).filter(problem -> problem.code() == ProblemCode.SSH_HOST_KEY_CHANGED);
         }

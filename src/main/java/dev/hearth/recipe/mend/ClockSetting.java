@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Switches synchronisation on and says by how much the clock jumped: what that machine logged before is from another time. */
+/**
+ * Switches synchronisation on and says by how much the clock jumped: what that machine logged before is from another
+ * time.
+ */
 record ClockSetting(NodeSpec node, Ports ports) {
     /** A time server mostly answers at once; the step itself waits longer for one. */
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -26,7 +29,8 @@ record ClockSetting(NodeSpec node, Ports ports) {
             Optional<Double> after = said.number("time.started");
             if (said.one("time.synced").filter("yes"::equals).isPresent()) {
                 if (before.isPresent() && after.isPresent()) {
-                    context.log(String.format(Locale.ROOT, "%s: clock set by %+.1f s", node.name(), after.get() - before.get()));
+                    context.log(String.format(
+                            Locale.ROOT, "%s: clock set by %+.1f s", node.name(), after.get() - before.get()));
                 }
                 return;
             }

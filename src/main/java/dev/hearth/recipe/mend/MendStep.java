@@ -43,16 +43,29 @@ final class MendStep implements Step {
 
     @Override
     public StepInfo info() {
-        Set<Lock> locks = mend == Mend.CGROUP ? Set.of(Lock.node(node.name()), Lock.ONE_RESTART) : Set.of(Lock.node(node.name()));
-        return new StepInfo(StepIds.mend(node, mend), "nodes", node.name(), List.of(Edge.hard(StepIds.facts(node), "facts")), locks, patience());
+        Set<Lock> locks =
+                mend == Mend.CGROUP ? Set.of(Lock.node(node.name()), Lock.ONE_RESTART) : Set.of(Lock.node(node.name()));
+        return new StepInfo(
+                StepIds.mend(node, mend),
+                "nodes",
+                node.name(),
+                List.of(Edge.hard(StepIds.facts(node), "facts")),
+                locks,
+                patience());
     }
 
     private Patience patience() {
         return switch (mend) {
             case OLD_VIP -> Patience.none("ip addr");
-            case TIME_SYNC -> Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(20), "timedatectl show -p NTPSynchronized");
-            case FIREWALL -> Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(5), "ufw show added, firewall-cmd --list-rich-rules");
-            case CGROUP -> Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(70), "/sys/fs/cgroup/cgroup.controllers");
+            case TIME_SYNC ->
+                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(20), "timedatectl show -p NTPSynchronized");
+            case FIREWALL ->
+                Patience.upTo(
+                        Duration.ofSeconds(30),
+                        Duration.ofSeconds(5),
+                        "ufw show added, firewall-cmd --list-rich-rules");
+            case CGROUP ->
+                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(70), "/sys/fs/cgroup/cgroup.controllers");
         };
     }
 
@@ -60,21 +73,32 @@ final class MendStep implements Step {
     @Override
     public List<Change> foreseen() {
         return switch (mend) {
-            case OLD_VIP -> List.of(new Change(Change.Verb.REMOVE, spec.addresses().vip() + "/32", node.name()));
+            case OLD_VIP ->
+                List.of(new Change(Change.Verb.REMOVE, spec.addresses().vip() + "/32", node.name()));
             case TIME_SYNC -> List.of(new Change(Change.Verb.CHANGE, "timedatectl set-ntp", node.name()));
             case FIREWALL -> List.of(new Change(Change.Verb.OPEN, "ufw, firewalld", node.name()));
-            case CGROUP -> List.of(new Change(Change.Verb.WRITE, "/boot/firmware/cmdline.txt", node.name()), new Change(Change.Verb.RESTART, node.name(), node.name()));
+            case CGROUP ->
+                List.of(
+                        new Change(Change.Verb.WRITE, "/boot/firmware/cmdline.txt", node.name()),
+                        new Change(Change.Verb.RESTART, node.name(), node.name()));
         };
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         return switch (look()) {
-            case Cure.Well well -> new Probe.Satisfied(Outputs.of(Keys.mended(StepIds.mend(node, mend)), well.evidence()), well.evidence());
+            case Cure.Well well ->
+                new Probe.Satisfied(
+                        Outputs.of(Keys.mended(StepIds.mend(node, mend)), well.evidence()), well.evidence());
             // Restarted, and no better: once more would be no better either.
-            case Cure.Ill ill when context.acted() && mend == Mend.CGROUP -> new Probe.Impossible(Problem.blocking(ProblemCode.MEND_WITHOUT_EFFECT,
-                    Map.of("node", node.name(), "found", String.join(", ", ill.lines()))));
-            case Cure.Ill ill -> new Probe.Needed(ill.why(), ill.deeds().stream().map(this::change).toList());
+            case Cure.Ill ill
+            when context.acted() && mend == Mend.CGROUP ->
+                new Probe.Impossible(Problem.blocking(
+                        ProblemCode.MEND_WITHOUT_EFFECT,
+                        Map.of("node", node.name(), "found", String.join(", ", ill.lines()))));
+            case Cure.Ill ill ->
+                new Probe.Needed(
+                        ill.why(), ill.deeds().stream().map(this::change).toList());
             case Cure.Settling settling -> new Probe.Hindered(settling.why(), settling.suspect());
             case Cure.Beyond beyond -> new Probe.Impossible(beyond.problem());
         };
@@ -96,7 +120,8 @@ final class MendStep implements Step {
     }
 
     private Cure look() throws ProblemException, InterruptedException {
-        return Mending.of(mend).judge(spec, node, ports.shell(node).mendable(spec.addresses().vip(), node.address()));
+        return Mending.of(mend)
+                .judge(spec, node, ports.shell(node).mendable(spec.addresses().vip(), node.address()));
     }
 
     private Change change(Cure.Deed deed) {

@@ -25,7 +25,10 @@ final class MendedFirstStep extends WrappedStep {
         return super.info().after(mends);
     }
 
-    /** What refuses it may be the very thing that is put right before: a dry run cannot tell, and a run that could not put it right says so. */
+    /**
+     * What refuses it may be the very thing that is put right before: a dry run cannot tell, and a run that could not
+     * put it right says so.
+     */
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Probe found = super.probe(context);

@@ -13,7 +13,10 @@ import dev.hearth.recipe.shared.Ports;
 import java.time.Duration;
 import java.util.Map;
 
-/** A machine goes down and comes back, which its boot id tells (proc(5)): the connection that dies meanwhile is no failure. */
+/**
+ * A machine goes down and comes back, which its boot id tells (proc(5)): the connection that dies meanwhile is no
+ * failure.
+ */
 record Reboot(NodeSpec node, Ports ports) {
     /** A Raspberry Pi with a slow card takes about a minute. */
     private static final Duration LIMIT = Duration.ofMinutes(6);
@@ -48,6 +51,10 @@ record Reboot(NodeSpec node, Ports ports) {
                 last = e.problem().code().id();
             }
         }
-        throw Problem.blocking(ProblemCode.MEND_NOT_BACK, Map.of("node", node.name(), "found", String.valueOf(LIMIT.toMinutes()))).detail(last).asException();
+        throw Problem.blocking(
+                        ProblemCode.MEND_NOT_BACK,
+                        Map.of("node", node.name(), "found", String.valueOf(LIMIT.toMinutes())))
+                .detail(last)
+                .asException();
     }
 }

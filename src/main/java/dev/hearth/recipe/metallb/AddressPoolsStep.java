@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Gives MetalLB its addresses. Before Traefik's is announced for the first time it asks the LAN whether somebody has it: preflight may be
- * an hour old. */
+/**
+ * Gives MetalLB its addresses. Before Traefik's is announced for the first time it asks the LAN whether somebody has
+ * it: preflight may be an hour old.
+ */
 final class AddressPoolsStep implements Step, InGit, Scripted {
     private final ApplyStep pools;
     private final ClusterSpec spec;
@@ -58,20 +60,31 @@ final class AddressPoolsStep implements Step, InGit, Scripted {
 
     @Override
     public void script(Script script) throws ProblemException, InterruptedException {
-        Strangers.refuse(script, "kubectl -n metallb-system get ipaddresspool traefik >/dev/null 2>&1", spec.addresses().traefik(), spec);
+        Strangers.refuse(
+                script,
+                "kubectl -n metallb-system get ipaddresspool traefik >/dev/null 2>&1",
+                spec.addresses().traefik(),
+                spec);
         pools.script(script);
     }
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
         Ipv4 traefik = spec.addresses().traefik();
-        boolean announced = ports.atVip(spec, context).objects()
-                .list("metallb.io/v1beta1", "IPAddressPool", "metallb-system", "").stream().filter(pool -> pool.ref().name().equals("traefik"))
-                .flatMap(pool -> pool.words("spec", "addresses").stream()).flatMap(range -> AddressRange.parse(range).stream())
-                        .anyMatch(range -> range.contains(traefik));
+        boolean announced = ports
+                .atVip(spec, context)
+                .objects()
+                .list("metallb.io/v1beta1", "IPAddressPool", "metallb-system", "")
+                .stream()
+                .filter(pool -> pool.ref().name().equals("traefik"))
+                .flatMap(pool -> pool.words("spec", "addresses").stream())
+                .flatMap(range -> AddressRange.parse(range).stream())
+                .anyMatch(range -> range.contains(traefik));
         Optional<String> mac = announced ? Optional.empty() : Strangers.beside(traefik, spec, ports, context);
         if (mac.isPresent()) {
-            throw Problem.blocking(ProblemCode.POOL_ADDRESS_TAKEN, Map.of("address", traefik.toString(), "mac", mac.get())).asException();
+            throw Problem.blocking(
+                            ProblemCode.POOL_ADDRESS_TAKEN, Map.of("address", traefik.toString(), "mac", mac.get()))
+                    .asException();
         }
         try {
             pools.act(context);

@@ -28,19 +28,41 @@ public final class MetalLbSteps {
 
     /** @param after what the order of the guide waits for */
     public static List<Step> steps(ClusterSpec spec, Releases releases, List<Edge> after, Ports ports) {
-        Upstream upstream = new Upstream(ports.artifacts(), releases.component(COMPONENT).file("manifest"));
+        Upstream upstream =
+                new Upstream(ports.artifacts(), releases.component(COMPONENT).file("manifest"));
         List<Manifest> pools = MetalLb.pools(spec.addresses());
-        StepInfo install = NodeStepInfo.onCluster(PlatformIds.METALLB, COMPONENT,
+        StepInfo install = NodeStepInfo.onCluster(
+                PlatformIds.METALLB,
+                COMPONENT,
                 Patience.upTo(Duration.ofMinutes(6), Duration.ofSeconds(25), ApplyStep.podsIn(MetalLb.NAMESPACE)),
-                Stream.concat(Stream.of(Edge.hard(StepIds.api(spec), "api"), Edge.hard(PlatformIds.DOWNLOAD_MANIFESTS, "manifest")), after.stream()).toList());
-        StepInfo webhook = NodeStepInfo.onCluster(PlatformIds.METALLB_WEBHOOK, COMPONENT,
-                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(5), "dry run of " + MetalLb.trial().ref()),
+                Stream.concat(
+                                Stream.of(
+                                        Edge.hard(StepIds.api(spec), "api"),
+                                        Edge.hard(PlatformIds.DOWNLOAD_MANIFESTS, "manifest")),
+                                after.stream())
+                        .toList());
+        StepInfo webhook = NodeStepInfo.onCluster(
+                PlatformIds.METALLB_WEBHOOK,
+                COMPONENT,
+                Patience.upTo(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(5),
+                        "dry run of " + MetalLb.trial().ref()),
                 List.of(Edge.hard(PlatformIds.METALLB, "webhook")));
-        StepInfo given = NodeStepInfo.onCluster(PlatformIds.ADDRESS_POOLS, COMPONENT,
-                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(1), pools.getLast().ref().toString()),
+        StepInfo given = NodeStepInfo.onCluster(
+                PlatformIds.ADDRESS_POOLS,
+                COMPONENT,
+                Patience.upTo(
+                        Duration.ofMinutes(1),
+                        Duration.ofSeconds(1),
+                        pools.getLast().ref().toString()),
                 List.of(Edge.hard(PlatformIds.METALLB_WEBHOOK, "webhook")));
         return List.of(
-                new ApplyStep(install, context -> upstream.manifests("", files -> MetalLb.install(files.getFirst())), spec, ports),
+                new ApplyStep(
+                        install,
+                        context -> upstream.manifests("", files -> MetalLb.install(files.getFirst())),
+                        spec,
+                        ports),
                 new AdmissionStep(webhook, MetalLb.trial(), spec, ports),
                 new AddressPoolsStep(new ApplyStep(given, context -> pools, spec, ports), spec, ports));
     }

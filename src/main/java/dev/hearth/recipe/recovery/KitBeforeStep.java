@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out where the cluster stands. Where one is to begin, the kits of its plan are opened too: the steps that need them come when the
- * servers run, and a kit that is there already is of a cluster that was before. Without a passphrase none could be written then, nor where a
- * cluster was begun and its first kit is still to come.
+ * Finds out where the cluster stands. Where one is to begin, the kits of its plan are opened too: the steps that need
+ * them come when the servers run, and a kit that is there already is of a cluster that was before. Without a passphrase
+ * none could be written then, nor where a cluster was begun and its first kit is still to come.
  */
 final class KitBeforeStep extends WrappedStep {
     private final AskedCluster cluster;
@@ -40,16 +40,25 @@ final class KitBeforeStep extends WrappedStep {
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Probe found = super.probe(context);
-        Optional<Standing> standing = found instanceof Probe.Satisfied satisfied ? satisfied.outputs().find(Keys.STANDING) : Optional.empty();
-        if (standing.filter(Standing::begun).isPresent() && !safe.kits().exists(Path.of(recovery.file())) && unsealed(context)) {
+        Optional<Standing> standing =
+                found instanceof Probe.Satisfied satisfied ? satisfied.outputs().find(Keys.STANDING) : Optional.empty();
+        if (standing.filter(Standing::begun).isPresent()
+                && !safe.kits().exists(Path.of(recovery.file()))
+                && unsealed(context)) {
             passphrase();
         }
-        return standing.filter(some -> !some.begun()).isPresent() ? against().<Probe>map(Probe.Impossible::new).orElse(found) : found;
+        return standing.filter(some -> !some.begun()).isPresent()
+                ? against().<Probe>map(Probe.Impossible::new).orElse(found)
+                : found;
     }
 
     /** With Sealed Secrets in the cluster its kit has been written, and may be on another computer. */
     private boolean unsealed(StepContext context) throws InterruptedException {
-        return cluster.say(context, objects -> Optional.of(objects.get(SealedSecrets.CONTROLLER).isEmpty())).orElse(false);
+        return cluster.say(
+                        context,
+                        objects -> Optional.of(
+                                objects.get(SealedSecrets.CONTROLLER).isEmpty()))
+                .orElse(false);
     }
 
     private void passphrase() throws ProblemException {
@@ -60,7 +69,9 @@ final class KitBeforeStep extends WrappedStep {
         passphrase();
         String restore = recovery.restore();
         if (restore != null) {
-            return Kit.open(Path.of(restore), SecretRef.restorePassphrase(), safe).isPresent() ? Optional.empty()
+            return Kit.open(Path.of(restore), SecretRef.restorePassphrase(), safe)
+                            .isPresent()
+                    ? Optional.empty()
                     : Optional.of(Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", restore)));
         }
         return Kit.open(Path.of(recovery.file()), SecretRef.recoveryPassphrase(), safe)

@@ -48,24 +48,33 @@ final class KitCheckStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(RecoverySteps.CHECK, "recovery",
-                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(3), file.toString()), List.of(Edge.hard(StepIds.ACCESS, "keys")));
+        return NodeStepInfo.onCluster(
+                RecoverySteps.CHECK,
+                "recovery",
+                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(3), file.toString()),
+                List.of(Edge.hard(StepIds.ACCESS, "keys")));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Kit kit = Kit.open(file, passphrase, safe)
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", file.toString())).asException());
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", file.toString()))
+                        .asException());
         List<SealingKey> kept = kit.sealingKeys();
         if (!kit.of(context.require(Keys.TOKEN))) {
-            return new Probe.Impossible(Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", file.toString())));
+            return new Probe.Impossible(
+                    Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", file.toString())));
         }
         return AnyServer.ask(spec, ports, context, api -> compared(kit, kept, api, context));
     }
 
-    private Probe compared(Kit kit, List<SealingKey> kept, ClusterApi api, StepContext context) throws ProblemException, InterruptedException {
+    private Probe compared(Kit kit, List<SealingKey> kept, ClusterApi api, StepContext context)
+            throws ProblemException, InterruptedException {
         List<SealingKey> cluster = SealingSecrets.keys(KitContents.keys(api));
-        long opened = cluster.stream().map(SealingKey::certificate).filter(certificate -> RecoveryKitStep.opens(kept, certificate)).count();
+        long opened = cluster.stream()
+                .map(SealingKey::certificate)
+                .filter(certificate -> RecoveryKitStep.opens(kept, certificate))
+                .count();
         List<String> stale = new ArrayList<>();
         if (opened < cluster.size()) {
             stale.add("sealing keys " + opened + "/" + cluster.size());
@@ -73,16 +82,21 @@ final class KitCheckStep implements Step {
         if (kit.file(Kit.TOKEN).filter(context.require(Keys.TOKEN)::equals).isEmpty()) {
             stale.add(Kit.TOKEN);
         }
-        if (!kit.manifests(Kit.ISSUERS).containsAll(KitContents.issuers(api).stream().map(KitContents::clean).toList())) {
+        if (!kit.manifests(Kit.ISSUERS)
+                .containsAll(KitContents.issuers(api).stream()
+                        .map(KitContents::clean)
+                        .toList())) {
             stale.add(Kit.ISSUERS);
         }
         Optional<Secret> plan = KitContents.plan(safe.folder());
-        if (plan.isPresent() && !plan.map(KitContents::essence).equals(kit.file(Kit.PLAN).map(KitContents::essence))) {
+        if (plan.isPresent()
+                && !plan.map(KitContents::essence).equals(kit.file(Kit.PLAN).map(KitContents::essence))) {
             stale.add(Kit.PLAN);
         }
         return stale.isEmpty()
                 ? Probe.satisfied(opened + "/" + cluster.size() + " sealing keys open a test value, server token")
-                : new Probe.Impossible(Problem.blocking(ProblemCode.KIT_STALE, Map.of("path", file.toString(), "found", String.join(", ", stale))));
+                : new Probe.Impossible(Problem.blocking(
+                        ProblemCode.KIT_STALE, Map.of("path", file.toString(), "found", String.join(", ", stale))));
     }
 
     @Override

@@ -33,18 +33,22 @@ import org.jspecify.annotations.Nullable;
 
 /** What a kit of the cluster as it is now has to hold. The same cluster gives the same bytes. */
 final class KitContents {
-    private static final Comparator<LiveObject> BY_PLACE = Comparator.comparing(object -> object.ref().toString());
+    private static final Comparator<LiveObject> BY_PLACE =
+            Comparator.comparing(object -> object.ref().toString());
 
     private KitContents() {}
 
     /** Sealing keys, wherever they are: the controller may have been moved. */
     static List<LiveObject> keys(ClusterApi api) throws ProblemException, InterruptedException {
-        return api.objects().list("v1", "Secret", "", SealedSecrets.KEY_SELECTOR).stream().sorted(BY_PLACE).toList();
+        return api.objects().list("v1", "Secret", "", SealedSecrets.KEY_SELECTOR).stream()
+                .sorted(BY_PLACE)
+                .toList();
     }
 
     /**
-     * The Secrets that issuers sign with, as far as they are there: the rate limits know us by an ACME account, and devices by hand the CA that
-     * Hearth made. Another CA is its owner's to keep: one that renews itself would make every kit stale.
+     * The Secrets that issuers sign with, as far as they are there: the rate limits know us by an ACME account, and
+     * devices by hand the CA that Hearth made. Another CA is its owner's to keep: one that renews itself would make
+     * every kit stale.
      */
     static List<LiveObject> issuers(ClusterApi api) throws ProblemException, InterruptedException {
         List<LiveObject> issuers = new ArrayList<>(api.objects().list(CertManager.API, "ClusterIssuer", "", ""));
@@ -52,9 +56,13 @@ final class KitContents {
         Map<ObjectRef, LiveObject> secrets = new LinkedHashMap<>();
         for (LiveObject issuer : issuers) {
             // a ClusterIssuer's Secrets are where cert-manager itself is
-            String namespace = issuer.ref().namespace().isEmpty() ? CertManager.NAMESPACE : issuer.ref().namespace();
-            Optional<ObjectRef> account = issuer.text("spec", "acme", "privateKeySecretRef", "name").map(name -> new ObjectRef("v1", "Secret", namespace, name));
-            Optional<ObjectRef> authority = issuer.text("spec", "ca", "secretName").map(name -> new ObjectRef("v1", "Secret", namespace, name))
+            String namespace = issuer.ref().namespace().isEmpty()
+                    ? CertManager.NAMESPACE
+                    : issuer.ref().namespace();
+            Optional<ObjectRef> account = issuer.text("spec", "acme", "privateKeySecretRef", "name")
+                    .map(name -> new ObjectRef("v1", "Secret", namespace, name));
+            Optional<ObjectRef> authority = issuer.text("spec", "ca", "secretName")
+                    .map(name -> new ObjectRef("v1", "Secret", namespace, name))
                     .filter(PrivateAuthority.SECRET::equals);
             Optional<ObjectRef> ref = account.or(() -> authority);
             if (ref.isPresent()) {
@@ -64,10 +72,19 @@ final class KitContents {
         return secrets.values().stream().sorted(BY_PLACE).toList();
     }
 
-    /** The certificate that the pages show, where an ACME server gave it: those give few for the same names (docs/facts.md, cert-manager: limits). */
+    /**
+     * The certificate that the pages show, where an ACME server gave it: those give few for the same names
+     * (docs/facts.md, cert-manager: limits).
+     */
     static List<LiveObject> certificate(ClusterApi api) throws ProblemException, InterruptedException {
-        return api.objects().get(Traefik.CERTIFICATE)
-                .filter(found -> AcmeIssuers.PRODUCTION.name().equals(found.texts("metadata", "annotations").get(CertManager.ISSUER_NAME))).stream().toList();
+        return api
+                .objects()
+                .get(Traefik.CERTIFICATE)
+                .filter(found -> AcmeIssuers.PRODUCTION
+                        .name()
+                        .equals(found.texts("metadata", "annotations").get(CertManager.ISSUER_NAME)))
+                .stream()
+                .toList();
     }
 
     /** What a new cluster needs of a Secret, without what the old one's server wrote. */
@@ -96,28 +113,45 @@ final class KitContents {
         try {
             return Files.isRegularFile(plan) ? Optional.of(Secret.of(Files.readAllBytes(plan))) : Optional.empty();
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", folder.toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_MISSING, Map.of("path", folder.toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
-    /** What a plan says of machines, repository and certificates: another of these brings another cluster back. What was accepted does not count. */
+    /**
+     * What a plan says of machines, repository and certificates: another of these brings another cluster back. What was
+     * accepted does not count.
+     */
     static List<@Nullable Object> essence(Secret plan) {
         try {
-            Map<String, Object> keys = Documents.parse(plan.revealText()).stream().findFirst().orElse(Map.of());
-            return Stream.of("nodes", "git", "certificates").<@Nullable Object>map(keys::get).toList();
+            Map<String, Object> keys =
+                    Documents.parse(plan.revealText()).stream().findFirst().orElse(Map.of());
+            return Stream.of("nodes", "git", "certificates")
+                    .<@Nullable Object>map(keys::get)
+                    .toList();
         } catch (IllegalArgumentException e) {
             return List.of();
         }
     }
 
     /** Files beside those of objects. */
-    static Map<String, Secret> papers(String cluster, RecoverySpec recovery, Secret token, Path folder) throws ProblemException {
+    static Map<String, Secret> papers(String cluster, RecoverySpec recovery, Secret token, Path folder)
+            throws ProblemException {
         Map<String, Secret> files = new TreeMap<>();
         files.put(Kit.TOKEN, token);
         plan(folder).ifPresent(plan -> files.put(Kit.PLAN, plan));
         String name = String.valueOf(Path.of(recovery.file()).getFileName());
-        files.put(Kit.INSTRUCTIONS, Secret.of(Instructions.page(Map.of(
-                "cluster", cluster, "file", name, "kept", Objects.requireNonNullElse(recovery.keptAt(), "?")))));
+        files.put(
+                Kit.INSTRUCTIONS,
+                Secret.of(Instructions.page(Map.of(
+                        "cluster",
+                        cluster,
+                        "file",
+                        name,
+                        "kept",
+                        Objects.requireNonNullElse(recovery.keptAt(), "?")))));
         return files;
     }
 }

@@ -38,10 +38,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Writes the recovery kit. A look opens it, unless this very file was proved before for all that is asked now, and has its keys open a value that was
- * just sealed for the cluster's: a kit that could not bring the Secrets back is no kit. A key or an account that the kit has and the cluster has not,
- * any more or not yet, stays in the kit. Its certificate may be older than the cluster's: a kit that every renewal made stale would have to be copied
- * every other month.
+ * Writes the recovery kit. A look opens it, unless this very file was proved before for all that is asked now, and has
+ * its keys open a value that was just sealed for the cluster's: a kit that could not bring the Secrets back is no kit.
+ * A key or an account that the kit has and the cluster has not, any more or not yet, stays in the kit. Its certificate
+ * may be older than the cluster's: a kit that every renewal made stale would have to be copied every other month.
  */
 final class RecoveryKitStep implements Step {
     private final StepInfo info;
@@ -96,7 +96,10 @@ final class RecoveryKitStep implements Step {
         List<SealingKey> kept = kit.sealingKeys();
         refuseForeign(kit, kept, cluster, context);
         List<String> stale = new ArrayList<>();
-        long opened = cluster.stream().map(SealingKey::certificate).filter(certificate -> opens(kept, certificate)).count();
+        long opened = cluster.stream()
+                .map(SealingKey::certificate)
+                .filter(certificate -> opens(kept, certificate))
+                .count();
         if (opened < cluster.size()) {
             stale.add("sealing keys " + opened + "/" + cluster.size());
         }
@@ -105,7 +108,8 @@ final class RecoveryKitStep implements Step {
                 stale.add(name);
             }
         });
-        if (!kit.manifests(Kit.ISSUERS).containsAll(issuers.stream().map(KitContents::clean).toList())) {
+        if (!kit.manifests(Kit.ISSUERS)
+                .containsAll(issuers.stream().map(KitContents::clean).toList())) {
             stale.add(Kit.ISSUERS);
         }
         if (certified && kit.file(Kit.CERTIFICATE).isEmpty()) {
@@ -131,10 +135,12 @@ final class RecoveryKitStep implements Step {
     }
 
     /**
-     * Whether this very file brings back this very cluster: all that the answer depends on. Opening a kit takes a second of work on
-     * purpose (scrypt), and a passphrase that nobody needs to enter for a look.
+     * Whether this very file brings back this very cluster: all that the answer depends on. Opening a kit takes a
+     * second of work on purpose (scrypt), and a passphrase that nobody needs to enter for a look.
      */
-    private Optional<String> question(boolean certified, List<LiveObject> keys, List<LiveObject> issuers, Map<String, Secret> papers) throws ProblemException {
+    private Optional<String> question(
+            boolean certified, List<LiveObject> keys, List<LiveObject> issuers, Map<String, Secret> papers)
+            throws ProblemException {
         List<String> parts = new ArrayList<>(List.of("kit", complete + " " + certified, recovery.file()));
         Stream.concat(keys.stream(), issuers.stream()).map(KitContents::clean).forEach(each -> parts.add(each.yaml()));
         papers.forEach((name, text) -> parts.addAll(List.of(name, text.revealText())));
@@ -148,14 +154,21 @@ final class RecoveryKitStep implements Step {
         Secret passphrase = Kit.passphrase(file(), SecretRef.recoveryPassphrase(), safe.secrets());
         ClusterApi api = api(context);
         List<LiveObject> secrets = KitContents.keys(api);
-        Map<String, List<LiveObject>> cluster = Map.of(Kit.SEALING_KEYS, secrets, Kit.ISSUERS, KitContents.issuers(api), Kit.CERTIFICATE, KitContents.certificate(api));
+        Map<String, List<LiveObject>> cluster = Map.of(
+                Kit.SEALING_KEYS,
+                secrets,
+                Kit.ISSUERS,
+                KitContents.issuers(api),
+                Kit.CERTIFICATE,
+                KitContents.certificate(api));
         var before = Kit.open(file(), SecretRef.recoveryPassphrase(), safe);
         if (before.isPresent()) {
             refuseForeign(before.get(), before.get().sealingKeys(), SealingSecrets.keys(secrets), context);
         }
         Map<String, Secret> files = new TreeMap<>(papers(context));
         for (Map.Entry<String, List<LiveObject>> each : cluster.entrySet()) {
-            List<Manifest> objects = new ArrayList<>(each.getValue().stream().map(KitContents::clean).toList());
+            List<Manifest> objects = new ArrayList<>(
+                    each.getValue().stream().map(KitContents::clean).toList());
             keep(before.isPresent() ? before.get().manifests(each.getKey()) : List.of(), objects);
             if (!objects.isEmpty()) {
                 files.put(each.getKey(), Secret.of(Documents.list(objects)));
@@ -170,7 +183,10 @@ final class RecoveryKitStep implements Step {
         try {
             Files.writeString(trace(), recovery.file());
         } catch (IOException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", trace().toString())).detail(e.toString()), e);
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", trace().toString()))
+                            .detail(e.toString()),
+                    e);
         }
     }
 
@@ -179,22 +195,32 @@ final class RecoveryKitStep implements Step {
     }
 
     private static void keep(List<Manifest> before, List<Manifest> now) {
-        before.stream().filter(kept -> now.stream().noneMatch(each -> each.ref().equals(kept.ref()))).toList().forEach(now::add);
+        before.stream()
+                .filter(kept -> now.stream().noneMatch(each -> each.ref().equals(kept.ref())))
+                .toList()
+                .forEach(now::add);
         now.sort(Comparator.comparing(each -> each.ref().toString()));
     }
 
     /** Another cluster's kit may be replaced only when everything that it opens can be opened here too. */
-    private void refuseForeign(Kit kit, List<SealingKey> kept, List<SealingKey> cluster, StepContext context) throws ProblemException {
-        boolean taken = kept.stream().allMatch(key -> cluster.stream().anyMatch(ours -> ours.certificate().equals(key.certificate())));
+    private void refuseForeign(Kit kit, List<SealingKey> kept, List<SealingKey> cluster, StepContext context)
+            throws ProblemException {
+        boolean taken = kept.stream()
+                .allMatch(key ->
+                        cluster.stream().anyMatch(ours -> ours.certificate().equals(key.certificate())));
         if (!kit.of(context.require(Keys.TOKEN)) && !taken) {
-            throw Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", recovery.file())).asException();
+            throw Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", recovery.file()))
+                    .asException();
         }
     }
 
     static boolean opens(List<SealingKey> kept, SealingCertificate certificate) {
         Secret test = Secret.of(certificate.fingerprint());
         String sealed = certificate.seal(test, Scope.CLUSTER_WIDE, "", "");
-        return kept.stream().anyMatch(key -> key.unseal(sealed, Scope.CLUSTER_WIDE, "", "").filter(test::equals).isPresent());
+        return kept.stream()
+                .anyMatch(key -> key.unseal(sealed, Scope.CLUSTER_WIDE, "", "")
+                        .filter(test::equals)
+                        .isPresent());
     }
 
     private Map<String, Secret> papers(StepContext context) throws ProblemException {

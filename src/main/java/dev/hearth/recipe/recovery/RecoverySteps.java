@@ -26,27 +26,40 @@ import java.util.List;
 public final class RecoverySteps {
     /** The step that says whether a kit would bring the cluster back. */
     public static final StepId CHECK = StepId.of("desktop/kit-check");
+
     private static final String COMPONENT = "recovery";
 
     private RecoverySteps() {}
 
-    /** The step that finds out where the cluster stands, which sees to the kits as well where one begins or was begun. */
+    /**
+     * The step that finds out where the cluster stands, which sees to the kits as well where one begins or was begun.
+     */
     public static Step before(Step standing, ClusterSpec spec, PlatformSpec platform, Ports ports, Safe safe) {
         return new KitBeforeStep(standing, new AskedCluster(spec, ports), platform.recovery(), safe);
     }
 
     /** The kit before anything is sealed that it would be needed for. */
     public static Step first(ClusterSpec spec, PlatformSpec platform, Ports ports, Safe safe) {
-        return new RecoveryKitStep(info(PlatformIds.RECOVERY_KIT, platform,
-                List.of(Edge.hard(PlatformIds.SEALING_KEY, "keys"), Edge.guidance(PlatformIds.UNSEAL_PROOF, "order"))),
-                false, spec, platform.recovery(), ports, safe);
+        return new RecoveryKitStep(
+                info(
+                        PlatformIds.RECOVERY_KIT,
+                        platform,
+                        List.of(
+                                Edge.hard(PlatformIds.SEALING_KEY, "keys"),
+                                Edge.guidance(PlatformIds.UNSEAL_PROOF, "order"))),
+                false,
+                spec,
+                platform.recovery(),
+                ports,
+                safe);
     }
 
     /** @param after what has to be done before the kit can be complete */
     public static Step complete(ClusterSpec spec, PlatformSpec platform, List<StepId> after, Ports ports, Safe safe) {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(PlatformIds.RECOVERY_KIT, "one-kit")));
         after.forEach(step -> edges.add(Edge.hard(step, "accounts")));
-        return new RecoveryKitStep(info(PlatformIds.RECOVERY_KIT_COMPLETE, platform, edges), true, spec, platform.recovery(), ports, safe);
+        return new RecoveryKitStep(
+                info(PlatformIds.RECOVERY_KIT_COMPLETE, platform, edges), true, spec, platform.recovery(), ports, safe);
     }
 
     /** Whether a kit would bring the cluster back, asked of a cluster that stands. */
@@ -58,6 +71,13 @@ public final class RecoverySteps {
     }
 
     private static StepInfo info(StepId id, PlatformSpec platform, List<Edge> edges) {
-        return NodeStepInfo.onCluster(id, COMPONENT, Patience.upTo(Duration.ofMinutes(2), Duration.ofSeconds(5), platform.recovery().file()), edges);
+        return NodeStepInfo.onCluster(
+                id,
+                COMPONENT,
+                Patience.upTo(
+                        Duration.ofMinutes(2),
+                        Duration.ofSeconds(5),
+                        platform.recovery().file()),
+                edges);
     }
 }

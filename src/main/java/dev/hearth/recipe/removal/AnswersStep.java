@@ -33,16 +33,25 @@ final class AnswersStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(RemovalIds.ANSWERS, "kube-vip",
-                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(5), "https://" + staying.addresses().vip() + ":6443/ping"),
+        return NodeStepInfo.onCluster(
+                RemovalIds.ANSWERS,
+                "kube-vip",
+                Patience.upTo(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(5),
+                        "https://" + staying.addresses().vip() + ":6443/ping"),
                 List.of(Edge.hard(RemovalIds.halt(leaving), "halted")));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Ipv4 vip = staying.addresses().vip();
-        String holder = AnyServer.ask(staying, ports, context, api -> api.leaseHolder(KubeVip.NAMESPACE, KubeVip.LEASE)).orElse("?");
-        boolean answers = ports.network().api(vip, Duration.ofSeconds(2)).filter(Network.ApiAnswer::pong).isPresent();
+        String holder = AnyServer.ask(staying, ports, context, api -> api.leaseHolder(KubeVip.NAMESPACE, KubeVip.LEASE))
+                .orElse("?");
+        boolean answers = ports.network()
+                .api(vip, Duration.ofSeconds(2))
+                .filter(Network.ApiAnswer::pong)
+                .isPresent();
         return answers ? Probe.satisfied(vip + " pong from " + holder) : Probe.needed(vip + " silent, lease " + holder);
     }
 

@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Takes back what Hearth let the node that left in by, on the firewalls of the others. One that cannot be reached keeps its rules, and is named. */
+/**
+ * Takes back what Hearth let the node that left in by, on the firewalls of the others. One that cannot be reached keeps
+ * its rules, and is named.
+ */
 final class ClosingStep implements Step {
     private final List<NodeSpec> others;
     private final ClusterSpec staying;
@@ -39,17 +42,29 @@ final class ClosingStep implements Step {
 
     @Override
     public StepInfo info() {
-        return new StepInfo(RemovalIds.CLOSING, RemovalIds.COMPONENT, null, List.of(Edge.hard(RemovalIds.RELEASE, "member")),
-                others.stream().map(node -> Lock.node(node.name())).collect(Collectors.toSet()), Patience.none("ufw show added"));
+        return new StepInfo(
+                RemovalIds.CLOSING,
+                RemovalIds.COMPONENT,
+                null,
+                List.of(Edge.hard(RemovalIds.RELEASE, "member")),
+                others.stream().map(node -> Lock.node(node.name())).collect(Collectors.toSet()),
+                Patience.none("ufw show added"));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         List<Rules> all = rules();
         List<Change> changes = new ArrayList<>();
-        all.forEach(one -> one.deeds().forEach(deed -> changes.add(new Change(Change.Verb.REMOVE, deed.line(), one.node().name()))));
-        String unseen = all.stream().filter(one -> !one.reached()).map(one -> one.node().name()).collect(Collectors.joining(", "));
-        return changes.isEmpty() ? Probe.satisfied("rules of Hearth for " + leaving.address() + ": none" + (unseen.isEmpty() ? "" : ", not asked: " + unseen))
+        all.forEach(one -> one.deeds()
+                .forEach(deed -> changes.add(
+                        new Change(Change.Verb.REMOVE, deed.line(), one.node().name()))));
+        String unseen = all.stream()
+                .filter(one -> !one.reached())
+                .map(one -> one.node().name())
+                .collect(Collectors.joining(", "));
+        return changes.isEmpty()
+                ? Probe.satisfied("rules of Hearth for " + leaving.address() + ": none"
+                        + (unseen.isEmpty() ? "" : ", not asked: " + unseen))
                 : new Probe.Needed(changes.size() + " rules for " + leaving.address(), changes);
     }
 
@@ -66,7 +81,12 @@ final class ClosingStep implements Step {
     private List<Rules> rules() throws ProblemException, InterruptedException {
         return SideBySide.all(others, node -> {
             try {
-                return new Rules(node, true, OwnRules.against(leaving.address(), ports.shell(node).mendable(staying.addresses().vip(), node.address())));
+                return new Rules(
+                        node,
+                        true,
+                        OwnRules.against(
+                                leaving.address(),
+                                ports.shell(node).mendable(staying.addresses().vip(), node.address())));
             } catch (ProblemException e) {
                 return new Rules(node, false, List.of());
             }

@@ -30,8 +30,13 @@ final class DesktopStep implements Step {
     @Override
     public Probe probe(StepContext context) throws ProblemException {
         List<String> left = traces.left();
-        return left.isEmpty() ? Probe.satisfied("desktop: none")
-                : new Probe.Needed(String.join(", ", left), left.stream().map(each -> new Change(Change.Verb.REMOVE, each, "desktop")).toList());
+        return left.isEmpty()
+                ? Probe.satisfied("desktop: none")
+                : new Probe.Needed(
+                        String.join(", ", left),
+                        left.stream()
+                                .map(each -> new Change(Change.Verb.REMOVE, each, "desktop"))
+                                .toList());
     }
 
     @Override

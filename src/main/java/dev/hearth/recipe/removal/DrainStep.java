@@ -28,8 +28,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves the pods off the node, as {@code kubectl drain} does: no new ones, then an eviction of each, which waits where a
- * PodDisruptionBudget says so. A dead node's pods end with its Node; nobody would answer an eviction there.
+ * Moves the pods off the node, as {@code kubectl drain} does: no new ones, then an eviction of each, which waits where
+ * a PodDisruptionBudget says so. A dead node's pods end with its Node; nobody would answer an eviction there.
  */
 final class DrainStep implements Step {
     private static final Duration BETWEEN_ASKING = Duration.ofSeconds(5);
@@ -46,9 +46,18 @@ final class DrainStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.beside(RemovalIds.drain(leaving), RemovalIds.COMPONENT, leaving,
-                new Patience("Pod spec.nodeName=" + leaving.name(), Duration.ofSeconds(2), Duration.ofSeconds(30), Duration.ofMinutes(10), 1),
-                        Edge.hard(RemovalIds.QUORUM, "quorum"), Edge.hard(RemovalIds.volumes(leaving), "volumes"));
+        return NodeStepInfo.beside(
+                RemovalIds.drain(leaving),
+                RemovalIds.COMPONENT,
+                leaving,
+                new Patience(
+                        "Pod spec.nodeName=" + leaving.name(),
+                        Duration.ofSeconds(2),
+                        Duration.ofSeconds(30),
+                        Duration.ofMinutes(10),
+                        1),
+                Edge.hard(RemovalIds.QUORUM, "quorum"),
+                Edge.hard(RemovalIds.volumes(leaving), "volumes"));
     }
 
     @Override
@@ -58,23 +67,30 @@ final class DrainStep implements Step {
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
-        Optional<LiveObject> node = AnyServer.ask(staying, ports, context, api -> api.objects().get(NodeObjects.node(leaving)));
+        Optional<LiveObject> node =
+                AnyServer.ask(staying, ports, context, api -> api.objects().get(NodeObjects.node(leaving)));
         if (node.isEmpty()) {
             return Probe.satisfied(NodeObjects.node(leaving) + " absent");
         }
         boolean cordoned = cordoned(node.get());
         NodePods pods = pods(context);
-        boolean alive = node.get().condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        boolean alive = node.get()
+                .condition("Ready")
+                .filter(LiveObject.Condition::isTrue)
+                .isPresent();
         if (cordoned && (pods.pods().isEmpty() || !alive)) {
-            return Probe.satisfied(NodeObjects.node(leaving) + " unschedulable, " + pods.pods().size() + " pods" + (alive ? "" : ", not Ready"));
+            return Probe.satisfied(NodeObjects.node(leaving) + " unschedulable, "
+                    + pods.pods().size() + " pods" + (alive ? "" : ", not Ready"));
         }
         List<Change> changes = new ArrayList<>(cordoned ? List.of() : foreseen());
         if (alive) {
             pods.staying().forEach(pod -> changes.add(new Change(Change.Verb.REMOVE, pod.toString(), leaving.name())));
-            pods.lost().forEach(lost -> changes.add(new Change(Change.Verb.REMOVE, "for good: " + lost, leaving.name())));
+            pods.lost()
+                    .forEach(lost -> changes.add(new Change(Change.Verb.REMOVE, "for good: " + lost, leaving.name())));
         }
         AnyServer.ask(staying, ports, context, api -> NodeVolumes.of(leaving.name(), api.objects()))
-                .forEach(volume -> changes.add(new Change(Change.Verb.REMOVE, "for good: PersistentVolume " + volume.title(), leaving.name())));
+                .forEach(volume -> changes.add(new Change(
+                        Change.Verb.REMOVE, "for good: PersistentVolume " + volume.title(), leaving.name())));
         return new Probe.Needed(pods.pods().size() + " pods: " + pods, changes);
     }
 
@@ -103,7 +119,9 @@ final class DrainStep implements Step {
             if (blocked == null) {
                 return;
             }
-            context.progress((double) round / ASKED, blocked.problem().args() + " " + blocked.problem().detail());
+            context.progress(
+                    (double) round / ASKED,
+                    blocked.problem().args() + " " + blocked.problem().detail());
             context.pause(BETWEEN_ASKING);
         }
         if (blocked != null) {
@@ -112,7 +130,8 @@ final class DrainStep implements Step {
     }
 
     /** @return what a budget said against it */
-    private @Nullable ProblemException evict(ObjectRef pod, StepContext context) throws ProblemException, InterruptedException {
+    private @Nullable ProblemException evict(ObjectRef pod, StepContext context)
+            throws ProblemException, InterruptedException {
         try {
             AnyServer.ask(staying, ports, context, api -> {
                 api.objects().evict(pod);

@@ -24,8 +24,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Ends k3s on the node that leaves, before its Node is deleted: a server that sees its etcd member removed joins again by itself. Where
- * etcd cannot spare it yet, as one of two, it goes on until the Node is gone, and only starts no more.
+ * Ends k3s on the node that leaves, before its Node is deleted: a server that sees its etcd member removed joins again
+ * by itself. Where etcd cannot spare it yet, as one of two, it goes on until the Node is gone, and only starts no more.
  */
 final class HaltStep implements Step {
     private final ClusterSpec staying;
@@ -40,8 +40,12 @@ final class HaltStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onNode(RemovalIds.halt(leaving), RemovalIds.COMPONENT, leaving,
-                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(10), "systemctl show " + unit()), Edge.hard(RemovalIds.drain(leaving), "drained"));
+        return NodeStepInfo.onNode(
+                RemovalIds.halt(leaving),
+                RemovalIds.COMPONENT,
+                leaving,
+                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(10), "systemctl show " + unit()),
+                Edge.hard(RemovalIds.drain(leaving), "drained"));
     }
 
     @Override
@@ -69,7 +73,8 @@ final class HaltStep implements Step {
     }
 
     private boolean ends(StepContext context) throws ProblemException, InterruptedException {
-        return leaving.role() == Role.AGENT || Members.of(staying, leaving, ports, context).canEndFirst();
+        return leaving.role() == Role.AGENT
+                || Members.of(staying, leaving, ports, context).canEndFirst();
     }
 
     private String unit() {

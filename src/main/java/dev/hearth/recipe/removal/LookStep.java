@@ -27,11 +27,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks at the node that leaves. A dead one may leave too: then it gives no facts, and nothing is done on it. One that the cluster sees
- * as Ready has to be reached, because its k3s would join again as soon as its Node is gone.
+ * Looks at the node that leaves. A dead one may leave too: then it gives no facts, and nothing is done on it. One that
+ * the cluster sees as Ready has to be reached, because its k3s would join again as soon as its Node is gone.
  */
 final class LookStep implements Step {
-    private static final Set<ProblemCode> DEAD = Set.of(ProblemCode.SSH_UNREACHABLE, ProblemCode.SSH_REFUSED, ProblemCode.SSH_CONNECTION_LOST,
+    private static final Set<ProblemCode> DEAD = Set.of(
+            ProblemCode.SSH_UNREACHABLE,
+            ProblemCode.SSH_REFUSED,
+            ProblemCode.SSH_CONNECTION_LOST,
             ProblemCode.COMMAND_TIMEOUT);
     private final ClusterSpec staying;
     private final NodeSpec leaving;
@@ -46,8 +49,15 @@ final class LookStep implements Step {
     /** A node without power stays Ready for 40 to 50 s (kube-controller-manager, node-monitor-grace-period). */
     @Override
     public StepInfo info() {
-        return NodeStepInfo.beside(RemovalIds.look(leaving), RemovalIds.COMPONENT, leaving,
-                Patience.upTo(Duration.ofSeconds(90), Duration.ofSeconds(2), "ssh " + leaving.access().destination()), Edge.hard(StepIds.ACCESS, "api"));
+        return NodeStepInfo.beside(
+                RemovalIds.look(leaving),
+                RemovalIds.COMPONENT,
+                leaving,
+                Patience.upTo(
+                        Duration.ofSeconds(90),
+                        Duration.ofSeconds(2),
+                        "ssh " + leaving.access().destination()),
+                Edge.hard(StepIds.ACCESS, "api"));
     }
 
     @Override
@@ -55,8 +65,14 @@ final class LookStep implements Step {
         try {
             NodeFacts facts = ports.shell(leaving).facts(staying.addresses().vip());
             Optional<Problem> foreign = Foreign.problem(staying, leaving, facts, ports);
-            return foreign.isPresent() ? new Probe.Impossible(foreign.get()) : new Probe.Satisfied(
-                    Outputs.of(Keys.facts(leaving.name()), facts), ports.shell(leaving).k3sVersion().map(version -> "k3s " + version).orElse("k3s absent"));
+            return foreign.isPresent()
+                    ? new Probe.Impossible(foreign.get())
+                    : new Probe.Satisfied(
+                            Outputs.of(Keys.facts(leaving.name()), facts),
+                            ports.shell(leaving)
+                                    .k3sVersion()
+                                    .map(version -> "k3s " + version)
+                                    .orElse("k3s absent"));
         } catch (ProblemException e) {
             if (!DEAD.contains(e.problem().code())) {
                 throw e;
@@ -66,14 +82,23 @@ final class LookStep implements Step {
     }
 
     private Probe unreached(Members members, Problem silence) {
-        String ready = members.itself().map(node -> "Ready=" + node.conditions().getOrDefault("Ready", "-")).orElse("Node absent");
+        String ready = members.itself()
+                .map(node -> "Ready=" + node.conditions().getOrDefault("Ready", "-"))
+                .orElse("Node absent");
         String evidence = silence.code().id() + ", " + ready;
         if (members.itself().filter(NodeStatus::ready).isEmpty()) {
             return Probe.satisfied(evidence);
         }
-        return new Probe.Hindered(evidence,
-                Problem.blocking(ProblemCode.LEAVING_NODE_UNREACHED, Map.of("node", leaving.name(), "host", leaving.access().host()))
-                .detail(silence.detail()));
+        return new Probe.Hindered(
+                evidence,
+                Problem.blocking(
+                                ProblemCode.LEAVING_NODE_UNREACHED,
+                                Map.of(
+                                        "node",
+                                        leaving.name(),
+                                        "host",
+                                        leaving.access().host()))
+                        .detail(silence.detail()));
     }
 
     @Override

@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Asks the cluster whether it has nodes that this plan has not, as another computer may have added: they would keep k3s and its data, with no cluster
- * around them. A cluster that does not answer any more, as one that is half uninstalled, keeps nobody from going on.
+ * Asks the cluster whether it has nodes that this plan has not, as another computer may have added: they would keep k3s
+ * and its data, with no cluster around them. A cluster that does not answer any more, as one that is half uninstalled,
+ * keeps nobody from going on.
  */
 final class OthersStep implements Step {
     private final ClusterSpec spec;
@@ -34,8 +35,13 @@ final class OthersStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(RemovalIds.OTHERS, RemovalIds.COMPONENT, Patience.none("Node"), spec.servers().stream()
-                .map(node -> Edge.settled(StepIds.facts(node), "facts")).toList());
+        return NodeStepInfo.onCluster(
+                RemovalIds.OTHERS,
+                RemovalIds.COMPONENT,
+                Patience.none("Node"),
+                spec.servers().stream()
+                        .map(node -> Edge.settled(StepIds.facts(node), "facts"))
+                        .toList());
     }
 
     @Override
@@ -46,10 +52,11 @@ final class OthersStep implements Step {
         } catch (ProblemException e) {
             context.log(String.valueOf(e.getMessage()));
         }
-        return found.map(nodes -> Outsiders.problem(nodes, spec.nodes()).<Probe>map(Probe.Impossible::new)
-                .orElseGet(() -> Probe.satisfied(nodes.size() + " nodes, all in the plan")))
-                .orElseGet(() -> Probe.satisfied("no server says which nodes there are: not known beside " + spec.nodes().stream().map(NodeSpec::name)
-                        .collect(Collectors.joining(", "))));
+        return found.map(nodes -> Outsiders.problem(nodes, spec.nodes())
+                        .<Probe>map(Probe.Impossible::new)
+                        .orElseGet(() -> Probe.satisfied(nodes.size() + " nodes, all in the plan")))
+                .orElseGet(() -> Probe.satisfied("no server says which nodes there are: not known beside "
+                        + spec.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "))));
     }
 
     @Override

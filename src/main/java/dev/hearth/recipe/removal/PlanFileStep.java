@@ -15,8 +15,8 @@ import dev.hearth.recipe.shared.StepIds;
 import java.util.List;
 
 /**
- * Strikes the node from the plan file, last: while it stands there, the removal can be run again. What else the cluster lacks is no reason to keep
- * it.
+ * Strikes the node from the plan file, last: while it stands there, the removal can be run again. What else the cluster
+ * lacks is no reason to keep it.
  */
 final class PlanFileStep implements Step {
     private final NodeSpec leaving;
@@ -29,8 +29,14 @@ final class PlanFileStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(RemovalIds.PLAN_FILE, "finish", Patience.none(paper.place()),
-                List.of(Edge.hard(RemovalIds.RELEASE, "member"), Edge.settled(StepIds.VERIFY, "whole"), Edge.settled(RemovalIds.CLOSING, "closed"),
+        return NodeStepInfo.onCluster(
+                RemovalIds.PLAN_FILE,
+                "finish",
+                Patience.none(paper.place()),
+                List.of(
+                        Edge.hard(RemovalIds.RELEASE, "member"),
+                        Edge.settled(StepIds.VERIFY, "whole"),
+                        Edge.settled(RemovalIds.CLOSING, "closed"),
                         Edge.hard(RemovalIds.uninstall(leaving), "cleaned")));
     }
 
@@ -41,7 +47,8 @@ final class PlanFileStep implements Step {
 
     @Override
     public Probe probe(StepContext context) throws ProblemException {
-        return paper.names(leaving.name()) ? new Probe.Needed(leaving.name() + " in " + paper.place(), foreseen())
+        return paper.names(leaving.name())
+                ? new Probe.Needed(leaving.name() + " in " + paper.place(), foreseen())
                 : Probe.satisfied(paper.place() + " without " + leaving.name());
     }
 

@@ -20,7 +20,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Counts who is really up, and refuses a removal that the rest could not outlive; one that only makes it weaker has to be accepted. */
+/**
+ * Counts who is really up, and refuses a removal that the rest could not outlive; one that only makes it weaker has to
+ * be accepted.
+ */
 final class QuorumStep implements Step {
     private final ClusterSpec staying;
     private final Removal removal;
@@ -34,7 +37,10 @@ final class QuorumStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(RemovalIds.QUORUM, RemovalIds.COMPONENT, Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(1), "EtcdIsVoter"),
+        return NodeStepInfo.onCluster(
+                RemovalIds.QUORUM,
+                RemovalIds.COMPONENT,
+                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(1), "EtcdIsVoter"),
                 List.of(Edge.hard(RemovalIds.look(removal.leaving()), "facts")));
     }
 
@@ -52,11 +58,21 @@ final class QuorumStep implements Step {
         int before = members.now().spare(members.up());
         int after = members.after().spare(members.upAfter());
         if (after < 0) {
-            return new Probe.Impossible(Problem.blocking(ProblemCode.REMOVAL_LOSES_QUORUM, Map.of("node", node, "members", String.valueOf(members.after().servers()),
-                    "up", String.valueOf(members.upAfter()), "majority", String.valueOf(members.after().majority()))));
+            return new Probe.Impossible(Problem.blocking(
+                    ProblemCode.REMOVAL_LOSES_QUORUM,
+                    Map.of(
+                            "node",
+                            node,
+                            "members",
+                            String.valueOf(members.after().servers()),
+                            "up",
+                            String.valueOf(members.upAfter()),
+                            "majority",
+                            String.valueOf(members.after().majority()))));
         }
         if (after < before && !removal.concessions().failures()) {
-            return new Probe.Impossible(Problem.blocking(ProblemCode.REMOVAL_WORSENS_QUORUM,
+            return new Probe.Impossible(Problem.blocking(
+                    ProblemCode.REMOVAL_WORSENS_QUORUM,
                     Map.of("node", node, "before", String.valueOf(before), "after", String.valueOf(after))));
         }
         return counted(members, counted + ", " + after + " may fail");

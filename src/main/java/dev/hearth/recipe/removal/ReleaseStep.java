@@ -24,8 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Deletes the Node. k3s removes the etcd member before it lets the Node go (its finalizer), so a Node that is gone means a member that is
- * gone; the password that the machine came with goes too, or the next one of that name would be refused (docs/facts.md, k3s: joining).
+ * Deletes the Node. k3s removes the etcd member before it lets the Node go (its finalizer), so a Node that is gone
+ * means a member that is gone; the password that the machine came with goes too, or the next one of that name would be
+ * refused (docs/facts.md, k3s: joining).
  */
 final class ReleaseStep implements Step {
     private final ClusterSpec staying;
@@ -41,14 +42,25 @@ final class ReleaseStep implements Step {
     @Override
     public StepInfo info() {
         // a server's own address does not move
-        Edge before = staying.apiNode().isPresent() ? Edge.hard(RemovalIds.halt(leaving), "member") : Edge.hard(RemovalIds.ANSWERS, "vip");
-        return new StepInfo(RemovalIds.RELEASE, RemovalIds.COMPONENT, null, List.of(before), Set.of(Lock.CLUSTER_MEMBERSHIP),
-                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(5), NodeObjects.node(leaving).toString()));
+        Edge before = staying.apiNode().isPresent()
+                ? Edge.hard(RemovalIds.halt(leaving), "member")
+                : Edge.hard(RemovalIds.ANSWERS, "vip");
+        return new StepInfo(
+                RemovalIds.RELEASE,
+                RemovalIds.COMPONENT,
+                null,
+                List.of(before),
+                Set.of(Lock.CLUSTER_MEMBERSHIP),
+                Patience.upTo(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(5),
+                        NodeObjects.node(leaving).toString()));
     }
 
     @Override
     public List<Change> foreseen() {
-        return List.of(new Change(Change.Verb.REMOVE, NodeObjects.node(leaving).toString(), "cluster"),
+        return List.of(
+                new Change(Change.Verb.REMOVE, NodeObjects.node(leaving).toString(), "cluster"),
                 new Change(Change.Verb.REMOVE, NodeObjects.password(leaving).toString(), "cluster"));
     }
 
@@ -57,14 +69,20 @@ final class ReleaseStep implements Step {
         Members members = Members.of(staying, leaving, ports, context);
         Optional<NodeStatus> there = members.itself();
         if (there.isPresent()) {
-            return new Probe.Needed(NodeObjects.node(leaving) + " Ready=" + there.get().conditions().getOrDefault("Ready", "-") + " EtcdIsVoter="
-                    + there.get().conditions().getOrDefault("EtcdIsVoter", "-"),
+            return new Probe.Needed(
+                    NodeObjects.node(leaving) + " Ready="
+                            + there.get().conditions().getOrDefault("Ready", "-") + " EtcdIsVoter="
+                            + there.get().conditions().getOrDefault("EtcdIsVoter", "-"),
                     foreseen());
         }
-        if (AnyServer.ask(staying, ports, context, api -> api.objects().get(NodeObjects.password(leaving))).isPresent()) {
-            return Probe.needed(NodeObjects.password(leaving).toString(), new Change(Change.Verb.REMOVE, NodeObjects.password(leaving).toString(), "cluster"));
+        if (AnyServer.ask(staying, ports, context, api -> api.objects().get(NodeObjects.password(leaving)))
+                .isPresent()) {
+            return Probe.needed(
+                    NodeObjects.password(leaving).toString(),
+                    new Change(Change.Verb.REMOVE, NodeObjects.password(leaving).toString(), "cluster"));
         }
-        return Probe.satisfied(NodeObjects.node(leaving) + " absent, " + members.upAfter() + " of " + members.after().servers() + " voters");
+        return Probe.satisfied(NodeObjects.node(leaving) + " absent, " + members.upAfter() + " of "
+                + members.after().servers() + " voters");
     }
 
     @Override

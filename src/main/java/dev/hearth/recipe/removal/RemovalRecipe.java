@@ -46,7 +46,12 @@ public final class RemovalRecipe {
         steps.add(new ReleaseStep(staying, leaving, ports));
         steps.add(new UninstallStep(staying, leaving, List.of(Edge.hard(RemovalIds.RELEASE, "member")), ports));
         steps.add(new ClosingStep(staying, leaving, ports));
-        steps.add(ControlPlane.whole(staying, List.of(Edge.hard(RemovalIds.RELEASE, "member"), Edge.settled(RemovalIds.uninstall(leaving), "cleaned")), ports));
+        steps.add(ControlPlane.whole(
+                staying,
+                List.of(
+                        Edge.hard(RemovalIds.RELEASE, "member"),
+                        Edge.settled(RemovalIds.uninstall(leaving), "cleaned")),
+                ports));
         steps.add(new PlanFileStep(leaving, removal.paper()));
         return Plan.of(steps, true);
     }
@@ -54,24 +59,35 @@ public final class RemovalRecipe {
     /**
      * The volumes that are lost with a node. Asked before anybody decides; the removal asks again.
      *
-     * @throws ProblemException as {@link OwnKubeconfig#of} and {@link dev.hearth.port.ClusterApi}: nobody knows then whether there are any
+     * @throws ProblemException as {@link OwnKubeconfig#of} and {@link dev.hearth.port.ClusterApi}: nobody knows then
+     *     whether there are any
      */
-    public static List<LocalVolume> volumes(ClusterSpec spec, NodeSpec leaving, Ports ports, Instant now) throws ProblemException, InterruptedException {
-        return AnyServer.ask(spec, ports, OwnKubeconfig.of(spec, ports, now), api -> NodeVolumes.of(leaving.name(), api.objects()));
+    public static List<LocalVolume> volumes(ClusterSpec spec, NodeSpec leaving, Ports ports, Instant now)
+            throws ProblemException, InterruptedException {
+        return AnyServer.ask(
+                spec, ports, OwnKubeconfig.of(spec, ports, now), api -> NodeVolumes.of(leaving.name(), api.objects()));
     }
 
-    /** All nodes, and the cluster with them: agents first. A node that cannot be reached holds no other up once that is known. */
+    /**
+     * All nodes, and the cluster with them: agents first. A node that cannot be reached holds no other up once that is
+     * known.
+     */
     public static Plan uninstall(ClusterSpec spec, Traces traces, Ports ports) {
         List<Step> steps = new ArrayList<>(List.of(new OthersStep(spec, ports)));
         for (NodeSpec node : spec.nodes()) {
             steps.addAll(ControlPlane.lookLast(spec, node, ports));
-            List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.facts(node), "facts"), Edge.hard(RemovalIds.OTHERS, "others")));
+            List<Edge> edges = new ArrayList<>(
+                    List.of(Edge.hard(StepIds.facts(node), "facts"), Edge.hard(RemovalIds.OTHERS, "others")));
             if (node.role() == Role.SERVER) {
                 spec.agents().forEach(agent -> edges.add(Edge.settled(RemovalIds.uninstall(agent), "agents-first")));
             }
             steps.add(new UninstallStep(spec, node, edges, ports));
         }
-        steps.add(new DesktopStep(spec.nodes().stream().map(node -> Edge.hard(RemovalIds.uninstall(node), "gone")).toList(), traces));
+        steps.add(new DesktopStep(
+                spec.nodes().stream()
+                        .map(node -> Edge.hard(RemovalIds.uninstall(node), "gone"))
+                        .toList(),
+                traces));
         return Plan.of(steps, true);
     }
 }

@@ -39,8 +39,12 @@ final class UninstallStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onNode(RemovalIds.uninstall(node), RemovalIds.COMPONENT, node,
-                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(15), "leftovers"), edges.toArray(Edge[]::new));
+        return NodeStepInfo.onNode(
+                RemovalIds.uninstall(node),
+                RemovalIds.COMPONENT,
+                node,
+                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(15), "leftovers"),
+                edges.toArray(Edge[]::new));
     }
 
     @Override
@@ -59,8 +63,13 @@ final class UninstallStep implements Step {
         }
         String why = String.join(", ", left);
         return context.acted()
-                ? new Probe.Hindered(why, Problem.blocking(ProblemCode.NODE_LEFTOVERS, Map.of("node", node.name(), "found", why)))
-                : new Probe.Needed(left.size() + " left", left.stream().map(each -> new Change(Change.Verb.REMOVE, each, node.name())).toList());
+                ? new Probe.Hindered(
+                        why, Problem.blocking(ProblemCode.NODE_LEFTOVERS, Map.of("node", node.name(), "found", why)))
+                : new Probe.Needed(
+                        left.size() + " left",
+                        left.stream()
+                                .map(each -> new Change(Change.Verb.REMOVE, each, node.name()))
+                                .toList());
     }
 
     @Override

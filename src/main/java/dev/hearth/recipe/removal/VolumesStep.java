@@ -24,7 +24,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Refuses a removal that takes volumes with it, unless that was accepted: a cluster that does not say which there are is not taken for one without.
+ * Refuses a removal that takes volumes with it, unless that was accepted: a cluster that does not say which there are
+ * is not taken for one without.
  */
 final class VolumesStep implements Step {
     private final ClusterSpec staying;
@@ -40,8 +41,12 @@ final class VolumesStep implements Step {
     @Override
     public StepInfo info() {
         NodeSpec leaving = removal.leaving();
-        return NodeStepInfo.beside(RemovalIds.volumes(leaving), RemovalIds.COMPONENT, leaving,
-                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(1), "PersistentVolume"), Edge.hard(RemovalIds.look(leaving), "facts"));
+        return NodeStepInfo.beside(
+                RemovalIds.volumes(leaving),
+                RemovalIds.COMPONENT,
+                leaving,
+                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(1), "PersistentVolume"),
+                Edge.hard(RemovalIds.look(leaving), "facts"));
     }
 
     @Override
@@ -56,9 +61,12 @@ final class VolumesStep implements Step {
             return Probe.satisfied("lost with " + node + ": " + named);
         }
         boolean reached = context.find(Keys.facts(node)).isPresent();
-        return new Probe.Impossible(Problem.blocking(reached ? ProblemCode.REMOVAL_DELETES_VOLUMES : ProblemCode.REMOVAL_LOSES_VOLUMES,
-                Map.of("node", node, "volumes", named))
-                .detail(volumes.stream().map(each -> "PersistentVolume " + each.name() + ": " + each.path()).collect(Collectors.joining("\n"))));
+        return new Probe.Impossible(Problem.blocking(
+                        reached ? ProblemCode.REMOVAL_DELETES_VOLUMES : ProblemCode.REMOVAL_LOSES_VOLUMES,
+                        Map.of("node", node, "volumes", named))
+                .detail(volumes.stream()
+                        .map(each -> "PersistentVolume " + each.name() + ": " + each.path())
+                        .collect(Collectors.joining("\n"))));
     }
 
     @Override

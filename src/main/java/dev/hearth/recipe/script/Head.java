@@ -18,14 +18,26 @@ public final class Head {
 
     /** @param hearth version of Hearth */
     public static String of(ClusterSpec spec, Releases releases, String hearth, LocalDate date) {
-        List<String> versions = new ArrayList<>(List.of("k3s " + releases.k3s().version(), "kube-vip " + releases.kubeVip().version()));
+        List<String> versions = new ArrayList<>(List.of(
+                "k3s " + releases.k3s().version(),
+                "kube-vip " + releases.kubeVip().version()));
         if (spec.platform() != null) {
-            new TreeMap<>(releases.others()).forEach((name, component) -> versions.add(name + " " + component.version()));
+            new TreeMap<>(releases.others())
+                    .forEach((name, component) -> versions.add(name + " " + component.version()));
         }
         Map<String, String> places = Map.of(
-                "cluster", spec.name(), "version", hearth, "date", date.toString(), "vip", spec.addresses().vip().toString(),
-                "nodes", spec.nodes().stream().map(Head::node).collect(Collectors.joining("\n")),
-                "versions", "#   " + String.join(", ", versions));
+                "cluster",
+                spec.name(),
+                "version",
+                hearth,
+                "date",
+                date.toString(),
+                "vip",
+                spec.addresses().vip().toString(),
+                "nodes",
+                spec.nodes().stream().map(Head::node).collect(Collectors.joining("\n")),
+                "versions",
+                "#   " + String.join(", ", versions));
         String head = Pieces.HEAD;
         for (Map.Entry<String, String> place : places.entrySet()) {
             head = head.replace("{" + place.getKey() + "}", place.getValue());
@@ -34,6 +46,7 @@ public final class Head {
     }
 
     private static String node(NodeSpec node) {
-        return "#   " + node.name() + " (" + node.role().name().toLowerCase(Locale.ROOT) + ", " + node.address() + "), reached as " + node.access().destination();
+        return "#   " + node.name() + " (" + node.role().name().toLowerCase(Locale.ROOT) + ", " + node.address()
+                + "), reached as " + node.access().destination();
     }
 }

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A step's section: lines of shell, made of the functions that stand at the beginning of the file. What comes from the plan goes through
- * {@link ShellWords}; shell itself is constants of ours.
+ * A step's section: lines of shell, made of the functions that stand at the beginning of the file. What comes from the
+ * plan goes through {@link ShellWords}; shell itself is constants of ours.
  */
 public final class Script {
     private static final StepContext NOTHING = new NothingKnown();
@@ -94,13 +94,19 @@ public final class Script {
     public void run(String node, RemoteCommand command) {
         boolean ours = command.words().size() > 3 && command.words().get(1).equals("-c");
         Object[] arguments = command.arguments().toArray();
-        line(ours ? ("run " + ShellWords.readable(node, define(command, commands)) + " " + ShellWords.readable(arguments)).strip()
-                : "on " + ShellWords.readable(node) + " " + ShellWords.readable(command.words().toArray()));
+        line(
+                ours
+                        ? ("run " + ShellWords.readable(node, define(command, commands)) + " "
+                                        + ShellWords.readable(arguments))
+                                .strip()
+                        : "on " + ShellWords.readable(node) + " "
+                                + ShellWords.readable(command.words().toArray()));
     }
 
     /** A command whose input is a file that was fetched. */
     public void feed(String node, RemoteCommand command, String file) {
-        line("feed " + ShellWords.readable(node) + " " + ShellWords.readable(command.words().toArray()) + " <\"$work/" + file + '"');
+        line("feed " + ShellWords.readable(node) + " "
+                + ShellWords.readable(command.words().toArray()) + " <\"$work/" + file + '"');
     }
 
     /** A file on a node. */
@@ -157,9 +163,13 @@ public final class Script {
         call("apply", objects(name, manifests), patience().toSeconds());
     }
 
-    /** As {@link #apply(String, List)}, of objects in which {@code $variable} stands for what a variable of the script holds then. */
+    /**
+     * As {@link #apply(String, List)}, of objects in which {@code $variable} stands for what a variable of the script
+     * holds then.
+     */
     public void apply(String name, List<Manifest> manifests, String variable) {
-        line(ShellWords.readable("apply", objects(name, manifests), patience().toSeconds(), variable) + " \"$" + variable + '"');
+        line(ShellWords.readable("apply", objects(name, manifests), patience().toSeconds(), variable) + " \"$"
+                + variable + '"');
     }
 
     /** @return its name in the file */

@@ -3,11 +3,15 @@ package dev.hearth.recipe.script;
 
 import dev.hearth.domain.problem.ProblemException;
 
-/** A step that says in shell what it does to a cluster that begins. What others do is left to Hearth, and the script says so. */
+/**
+ * A step that says in shell what it does to a cluster that begins. What others do is left to Hearth, and the script
+ * says so.
+ */
 @FunctionalInterface
 public interface Scripted {
     /**
-     * Writes its section. What it cannot know before the plan runs it asks for by {@link Script#context}, and is left to Hearth then.
+     * Writes its section. What it cannot know before the plan runs it asks for by {@link Script#context}, and is left
+     * to Hearth then.
      *
      * @throws ProblemException as the step itself: what is to be applied cannot be had
      */

@@ -34,29 +34,51 @@ public final class SealedSecretsSteps {
     private SealedSecretsSteps() {}
 
     /** @param after the last step of the component before, which the order of the guide waits for */
-    public static List<Step> steps(ClusterSpec spec, PlatformSpec platform, Releases releases, StepId after, Ports ports, Safe safe) {
-        Upstream upstream = new Upstream(ports.artifacts(), releases.component(COMPONENT).file("manifest"));
-        StepInfo key = NodeStepInfo.onCluster(PlatformIds.SEALING_KEY, COMPONENT,
+    public static List<Step> steps(
+            ClusterSpec spec, PlatformSpec platform, Releases releases, StepId after, Ports ports, Safe safe) {
+        Upstream upstream =
+                new Upstream(ports.artifacts(), releases.component(COMPONENT).file("manifest"));
+        StepInfo key = NodeStepInfo.onCluster(
+                PlatformIds.SEALING_KEY,
+                COMPONENT,
                 Patience.upTo(Duration.ofMinutes(6), Duration.ofSeconds(5), "Secret " + SealedSecrets.KEY_SELECTOR),
                 List.of(Edge.hard(StepIds.api(spec), "api"), Edge.guidance(after, "order")));
-        StepInfo install = NodeStepInfo.onCluster(PlatformIds.SEALED_SECRETS, COMPONENT,
-                Patience.upTo(Duration.ofMinutes(6), Duration.ofSeconds(12), "Deployment kube-system/sealed-secrets-controller"),
-                List.of(Edge.hard(PlatformIds.SEALING_KEY, "own-key"), Edge.hard(PlatformIds.DOWNLOAD_MANIFESTS, "manifest")));
-        StepInfo proof = NodeStepInfo.onCluster(PlatformIds.UNSEAL_PROOF, COMPONENT,
-                Patience.upTo(Duration.ofMinutes(2), Duration.ofSeconds(2), "SealedSecret kube-system/hearth-unseal-proof"),
+        StepInfo install = NodeStepInfo.onCluster(
+                PlatformIds.SEALED_SECRETS,
+                COMPONENT,
+                Patience.upTo(
+                        Duration.ofMinutes(6),
+                        Duration.ofSeconds(12),
+                        "Deployment kube-system/sealed-secrets-controller"),
+                List.of(
+                        Edge.hard(PlatformIds.SEALING_KEY, "own-key"),
+                        Edge.hard(PlatformIds.DOWNLOAD_MANIFESTS, "manifest")));
+        StepInfo proof = NodeStepInfo.onCluster(
+                PlatformIds.UNSEAL_PROOF,
+                COMPONENT,
+                Patience.upTo(
+                        Duration.ofMinutes(2), Duration.ofSeconds(2), "SealedSecret kube-system/hearth-unseal-proof"),
                 List.of(Edge.hard(PlatformIds.SEALED_SECRETS, "controller")));
         return List.of(
                 new SealingKeyStep(key, spec, platform.recovery(), ports, safe, InstantSource.system()),
-                new ApplyStep(install, context -> upstream.manifests("", files -> SealedSecrets.install(files.getFirst())), spec, ports),
+                new ApplyStep(
+                        install,
+                        context -> upstream.manifests("", files -> SealedSecrets.install(files.getFirst())),
+                        spec,
+                        ports),
                 Sealed.step(proof, SealedSecretsSteps::proof, spec, ports));
     }
 
     /**
-     * It stays in the cluster: each look, and each start of the controller, asks again whether it opens what is sealed for the newest
-     * key. It holds that key's public fingerprint, so a renewed key is proved anew.
+     * It stays in the cluster: each look, and each start of the controller, asks again whether it opens what is sealed
+     * for the newest key. It holds that key's public fingerprint, so a renewed key is proved anew.
      */
     private static SealedSecret proof(StepContext context) {
-        String fingerprint = context.require(PlatformKeys.SEALING_KEYS).newest().certificate().fingerprint();
-        return SealedSecret.strict(SealedSecrets.NAMESPACE, "hearth-unseal-proof", Map.of("fingerprint", Secret.of(fingerprint)));
+        String fingerprint = context.require(PlatformKeys.SEALING_KEYS)
+                .newest()
+                .certificate()
+                .fingerprint();
+        return SealedSecret.strict(
+                SealedSecrets.NAMESPACE, "hearth-unseal-proof", Map.of("fingerprint", Secret.of(fingerprint)));
     }
 }

@@ -44,9 +44,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to a sealing key in the cluster before its controller comes, which would make one of its own. A key is made only where none was
- * ever, or another is asked for: a kit that is to be restored, or the kit of this very cluster, comes first, because a new key opens nothing that was
- * sealed so far. A controller that runs already is started anew for the keys that come.
+ * Sees to a sealing key in the cluster before its controller comes, which would make one of its own. A key is made only
+ * where none was ever, or another is asked for: a kit that is to be restored, or the kit of this very cluster, comes
+ * first, because a new key opens nothing that was sealed so far. A controller that runs already is started anew for the
+ * keys that come.
  */
 final class SealingKeyStep implements Step, Scripted {
     private final StepInfo info;
@@ -56,7 +57,8 @@ final class SealingKeyStep implements Step, Scripted {
     private final Safe safe;
     private final InstantSource clock;
 
-    SealingKeyStep(StepInfo info, ClusterSpec spec, RecoverySpec recovery, Ports ports, Safe safe, InstantSource clock) {
+    SealingKeyStep(
+            StepInfo info, ClusterSpec spec, RecoverySpec recovery, Ports ports, Safe safe, InstantSource clock) {
         this.info = info;
         this.spec = spec;
         this.recovery = recovery;
@@ -83,9 +85,11 @@ final class SealingKeyStep implements Step, Scripted {
         if (there.isEmpty()) {
             Optional<Kit> kit = kit(context);
             if (kit.isEmpty() && api.objects().get(SealedSecrets.CONTROLLER).isPresent()) {
-                return new Probe.Impossible(Problem.blocking(ProblemCode.SEALING_KEY_LOST, Map.of("path", recovery.file())));
+                return new Probe.Impossible(
+                        Problem.blocking(ProblemCode.SEALING_KEY_LOST, Map.of("path", recovery.file())));
             }
-            return Probe.needed(kit.isPresent() ? "0 keys; " + kit.get().sealingKeys().size() + " in the kit" : "0 keys", change());
+            return Probe.needed(
+                    kit.isPresent() ? "0 keys; " + kit.get().sealingKeys().size() + " in the kit" : "0 keys", change());
         }
         int lacking = lacking(context, there).size();
         if (lacking > 0) {
@@ -99,22 +103,29 @@ final class SealingKeyStep implements Step, Scripted {
         }
         List<LiveObject> pods = pods(api);
         if (pods.stream().anyMatch(pod -> lacks(pod, secrets))) {
-            return Probe.needed("keys came after the controller's start", new Change(Change.Verb.RESTART, SealedSecrets.CONTROLLER.toString(), "cluster"));
+            return Probe.needed(
+                    "keys came after the controller's start",
+                    new Change(Change.Verb.RESTART, SealedSecrets.CONTROLLER.toString(), "cluster"));
         }
         if (context.acted() && !pods.isEmpty() && pods.stream().noneMatch(SealingKeyStep::runs)) {
-            return ApplyStep.rollout(api, SealedSecrets.CONTROLLER).orElseGet(() -> Probe.needed(SealedSecrets.CONTROLLER + " starts"));
+            return ApplyStep.rollout(api, SealedSecrets.CONTROLLER)
+                    .orElseGet(() -> Probe.needed(SealedSecrets.CONTROLLER + " starts"));
         }
         SealingKeys keys = new SealingKeys(there);
-        return new Probe.Satisfied(Outputs.of(PlatformKeys.SEALING_KEYS, keys),
-                there.size() + " keys, newest " + keys.newest() + ", until " + keys.newest().certificate().until());
+        return new Probe.Satisfied(
+                Outputs.of(PlatformKeys.SEALING_KEYS, keys),
+                there.size() + " keys, newest " + keys.newest() + ", until "
+                        + keys.newest().certificate().until());
     }
 
     @Override
     public void script(Script script) {
         if (recovery.restore() == null) {
-            script.note("The controller makes its own key when it starts. hearth apply puts it into the recovery kit; until then it is in the cluster alone.");
+            script.note(
+                    "The controller makes its own key when it starts. hearth apply puts it into the recovery kit; until then it is in the cluster alone.");
         } else {
-            script.note("The keys of the kit that is to be restored come with hearth apply; until then values that were sealed for them stay closed.");
+            script.note(
+                    "The keys of the kit that is to be restored come with hearth apply; until then values that were sealed for them stay closed.");
             script.leave();
         }
     }
@@ -126,7 +137,8 @@ final class SealingKeyStep implements Step, Scripted {
         List<SealingKey> there = SealingSecrets.keys(secrets);
         List<LiveObject> pods = pods(api);
         Optional<Kit> kit = there.isEmpty() ? kit(context) : Optional.empty();
-        Map<ObjectRef, SealingKey> lacking = kit.isPresent() ? beyond(kit.get(), there) : there.isEmpty() ? Map.of() : lacking(context, there);
+        Map<ObjectRef, SealingKey> lacking =
+                kit.isPresent() ? beyond(kit.get(), there) : there.isEmpty() ? Map.of() : lacking(context, there);
         List<Manifest> missing = new ArrayList<>();
         lacking.forEach((kept, key) -> missing.add(SealedSecrets.restored(kept, key)));
         if (another(there) || (there.isEmpty() && kit.isEmpty())) {
@@ -148,12 +160,16 @@ final class SealingKeyStep implements Step, Scripted {
     /** Whether one is asked for that the cluster has not. */
     private boolean another(List<SealingKey> there) {
         @Nullable AtomicReference<SealingKey> asked = safe.newKey();
-        return asked != null && there.stream().noneMatch(key -> asked.get() != null && key.certificate().equals(asked.get().certificate()));
+        return asked != null
+                && there.stream()
+                        .noneMatch(key -> asked.get() != null
+                                && key.certificate().equals(asked.get().certificate()));
     }
 
     /** One that is asked for is made once, however often it is tried to put it into the cluster. */
     private SealingKey made(List<SealingKey> there) {
-        Supplier<SealingKey> next = () -> there.isEmpty() ? SealingKey.generate(clock.instant(), safe.keyBits())
+        Supplier<SealingKey> next = () -> there.isEmpty()
+                ? SealingKey.generate(clock.instant(), safe.keyBits())
                 : SealingKey.generateAfter(new SealingKeys(there), clock.instant(), safe.keyBits());
         @Nullable AtomicReference<SealingKey> asked = safe.newKey();
         return asked == null ? next.get() : asked.updateAndGet(key -> key == null ? next.get() : key);
@@ -161,17 +177,25 @@ final class SealingKeyStep implements Step, Scripted {
 
     /** Of the controller; none before it comes. */
     private static List<LiveObject> pods(ClusterApi api) throws ProblemException, InterruptedException {
-        String labels = api.objects().get(SealedSecrets.CONTROLLER).map(LiveObject::selector).orElse("");
+        String labels = api.objects()
+                .get(SealedSecrets.CONTROLLER)
+                .map(LiveObject::selector)
+                .orElse("");
         return labels.isEmpty() ? List.of() : api.objects().list("v1", "Pod", SealedSecrets.NAMESPACE, labels);
     }
 
-    /** Whether a key came after it: it reads them when it starts, and later knows of those alone that it makes, whose names Kubernetes gives. */
+    /**
+     * Whether a key came after it: it reads them when it starts, and later knows of those alone that it makes, whose
+     * names Kubernetes gives.
+     */
     private static boolean lacks(LiveObject pod, List<LiveObject> secrets) {
-        return secrets.stream().anyMatch(secret -> secret.text("metadata", "generateName").isEmpty() && secret.changedAfter(pod));
+        return secrets.stream()
+                .anyMatch(secret -> secret.text("metadata", "generateName").isEmpty() && secret.changedAfter(pod));
     }
 
     private static boolean runs(LiveObject pod) {
-        return pod.text("metadata", "deletionTimestamp").isEmpty() && pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+        return pod.text("metadata", "deletionTimestamp").isEmpty()
+                && pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
     }
 
     /** The kit that a cluster without keys takes them from: the one that the plan names, else its own. */
@@ -180,7 +204,8 @@ final class SealingKeyStep implements Step, Scripted {
         if (restore != null) {
             Path file = Path.of(restore);
             return Optional.of(Kit.open(file, SecretRef.restorePassphrase(), safe)
-                    .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", restore)).asException()));
+                    .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", restore))
+                            .asException()));
         }
         return own(context);
     }
@@ -188,13 +213,18 @@ final class SealingKeyStep implements Step, Scripted {
     private Optional<Kit> own(StepContext context) throws ProblemException, InterruptedException {
         Optional<Kit> own = Kit.open(Path.of(recovery.file()), SecretRef.recoveryPassphrase(), safe);
         if (own.isPresent() && !own.get().of(context.require(Keys.TOKEN))) {
-            throw Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", recovery.file())).asException();
+            throw Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", recovery.file()))
+                    .asException();
         }
         return own;
     }
 
-    /** What the cluster has not, by the kits' Secrets. One that is there and holds no active key was taken out of use by somebody. */
-    private Map<ObjectRef, SealingKey> lacking(StepContext context, List<SealingKey> there) throws ProblemException, InterruptedException {
+    /**
+     * What the cluster has not, by the kits' Secrets. One that is there and holds no active key was taken out of use by
+     * somebody.
+     */
+    private Map<ObjectRef, SealingKey> lacking(StepContext context, List<SealingKey> there)
+            throws ProblemException, InterruptedException {
         Map<ObjectRef, SealingKey> lacking = new LinkedHashMap<>(restored(there));
         lacking.putAll(kept(context, there));
         for (ObjectRef each : List.copyOf(lacking.keySet())) {
@@ -208,7 +238,8 @@ final class SealingKeyStep implements Step, Scripted {
     /** Of the kit to be restored. Once restored, it may be gone and its passphrase forgotten. */
     private Map<ObjectRef, SealingKey> restored(List<SealingKey> there) throws ProblemException, InterruptedException {
         @Nullable String restore = recovery.restore();
-        if (restore == null || safe.secrets().find(SecretRef.restorePassphrase()).isEmpty()) {
+        if (restore == null
+                || safe.secrets().find(SecretRef.restorePassphrase()).isEmpty()) {
             return Map.of();
         }
         Optional<Kit> kit = Kit.open(Path.of(restore), SecretRef.restorePassphrase(), safe);
@@ -216,19 +247,26 @@ final class SealingKeyStep implements Step, Scripted {
     }
 
     /**
-     * Of the cluster's own kit, which is ahead of a cluster that went back to an older snapshot. A cluster that has keys needs no passphrase for
-     * that; and what is wrong with the kit, the step that writes it says.
+     * Of the cluster's own kit, which is ahead of a cluster that went back to an older snapshot. A cluster that has
+     * keys needs no passphrase for that; and what is wrong with the kit, the step that writes it says.
      */
     private Map<ObjectRef, SealingKey> kept(StepContext context, List<SealingKey> there) throws InterruptedException {
         Path file = Path.of(recovery.file());
         try {
             // opening it takes a second on purpose
-            Optional<String> question = safe.kits().sum(file).map(sum -> KnownSums.sum(
-                    Stream.concat(Stream.of("kit beyond", sum), there.stream().map(key -> key.certificate().fingerprint()).sorted()).toList()));
+            Optional<String> question = safe.kits()
+                    .sum(file)
+                    .map(sum -> KnownSums.sum(Stream.concat(
+                                    Stream.of("kit beyond", sum),
+                                    there.stream()
+                                            .map(key -> key.certificate().fingerprint())
+                                            .sorted())
+                            .toList()));
             if (question.filter(safe.known()::holds).isPresent()) {
                 return Map.of();
             }
-            Optional<Kit> kit = Kit.open(file, SecretRef.recoveryPassphrase(), safe).filter(own -> own.of(context.require(Keys.TOKEN)));
+            Optional<Kit> kit = Kit.open(file, SecretRef.recoveryPassphrase(), safe)
+                    .filter(own -> own.of(context.require(Keys.TOKEN)));
             Map<ObjectRef, SealingKey> beyond = kit.isPresent() ? beyond(kit.get(), there) : Map.of();
             if (kit.isPresent() && beyond.isEmpty()) {
                 question.ifPresent(safe.known()::add);
@@ -245,7 +283,9 @@ final class SealingKeyStep implements Step, Scripted {
         for (Manifest secret : kit.manifests(Kit.SEALING_KEYS)) {
             beyond.put(secret.ref(), keys.next());
         }
-        beyond.values().removeIf(kept -> there.stream().anyMatch(key -> key.certificate().equals(kept.certificate())));
+        beyond.values()
+                .removeIf(
+                        kept -> there.stream().anyMatch(key -> key.certificate().equals(kept.certificate())));
         return beyond;
     }
 

@@ -27,8 +27,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a server of a cluster that stands, and reads its kubeconfig and token. For what is done to such a cluster: it begins none and
- * starts nothing, and one server that runs will do.
+ * Finds a server of a cluster that stands, and reads its kubeconfig and token. For what is done to such a cluster: it
+ * begins none and starts nothing, and one server that runs will do.
  */
 public final class AccessStep implements Step {
     private final ClusterSpec spec;
@@ -48,13 +48,22 @@ public final class AccessStep implements Step {
 
     @Override
     public StepInfo info() {
-        List<Edge> edges = spec.servers().stream().map(node -> Edge.settled(StepIds.facts(node), "facts")).toList();
-        return NodeStepInfo.onCluster(StepIds.ACCESS, "k3s", Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(2), K3sPaths.KUBECONFIG), edges);
+        List<Edge> edges = spec.servers().stream()
+                .map(node -> Edge.settled(StepIds.facts(node), "facts"))
+                .toList();
+        return NodeStepInfo.onCluster(
+                StepIds.ACCESS,
+                "k3s",
+                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(2), K3sPaths.KUBECONFIG),
+                edges);
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
-        Optional<Problem> split = Foreign.among(spec, spec.servers().stream().filter(server -> runs(context, server)).toList(), context);
+        Optional<Problem> split = Foreign.among(
+                spec,
+                spec.servers().stream().filter(server -> runs(context, server)).toList(),
+                context);
         if (split.isPresent()) {
             return new Probe.Impossible(split.get());
         }
@@ -75,7 +84,8 @@ public final class AccessStep implements Step {
             throw LostQuorum.behind(last, whole, ports, context);
         }
         String nodes = spec.servers().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
-        return new Probe.Impossible(LostQuorum.of(whole, ports, context).orElseGet(() -> Problem.blocking(ProblemCode.CLUSTER_NOT_REACHED, Map.of("nodes", nodes))));
+        return new Probe.Impossible(LostQuorum.of(whole, ports, context)
+                .orElseGet(() -> Problem.blocking(ProblemCode.CLUSTER_NOT_REACHED, Map.of("nodes", nodes))));
     }
 
     @Override
@@ -85,7 +95,10 @@ public final class AccessStep implements Step {
 
     /** Whether a server of the cluster was seen to run. */
     public static boolean runs(StepContext context, NodeSpec server) {
-        return context.find(Keys.facts(server.name())).map(NodeFacts::k3s).filter(k3s -> k3s.serverData() && k3s.active()).isPresent();
+        return context.find(Keys.facts(server.name()))
+                .map(NodeFacts::k3s)
+                .filter(k3s -> k3s.serverData() && k3s.active())
+                .isPresent();
     }
 
     private Optional<Probe> through(NodeSpec server, Instant now) throws ProblemException, InterruptedException {
@@ -97,11 +110,16 @@ public final class AccessStep implements Step {
         }
         String version;
         try {
-            version = ports.apis().open(server.address().toString(), kubeconfig.get()).version();
+            version = ports.apis()
+                    .open(server.address().toString(), kubeconfig.get())
+                    .version();
         } catch (ProblemException e) {
-            throw K3sCertificate.ended(kubeconfig.get(), K3sPaths.KUBECONFIG + " (" + server.name() + ")", now).map(Problem::asException).orElse(e);
+            throw K3sCertificate.ended(kubeconfig.get(), K3sPaths.KUBECONFIG + " (" + server.name() + ")", now)
+                    .map(Problem::asException)
+                    .orElse(e);
         }
-        Outputs outputs = tokens.get().with(Keys.KUBECONFIG, kubeconfig.get()).with(Keys.STANDING, new Standing(server, true));
+        Outputs outputs =
+                tokens.get().with(Keys.KUBECONFIG, kubeconfig.get()).with(Keys.STANDING, new Standing(server, true));
         return Optional.of(new Probe.Satisfied(outputs, server.name() + ", readyz " + version));
     }
 }

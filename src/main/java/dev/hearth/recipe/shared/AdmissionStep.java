@@ -15,10 +15,17 @@ import dev.hearth.recipe.script.Scripted;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Waits until a component's webhook admits an object of its kind: pods that are Ready do not mean that (docs/facts.md, cert-manager: webhook). */
+/**
+ * Waits until a component's webhook admits an object of its kind: pods that are Ready do not mean that (docs/facts.md,
+ * cert-manager: webhook).
+ */
 public final class AdmissionStep implements Step, Scripted {
-    /** No pod is refused while one comes up; a call that is lost on its way does not arrive later either (docs/facts.md, cert-manager: webhook). */
-    private static final Pattern LOST = Pattern.compile("deadline exceeded|i/o timeout|no route to host|Client.Timeout");
+    /**
+     * No pod is refused while one comes up; a call that is lost on its way does not arrive later either (docs/facts.md,
+     * cert-manager: webhook).
+     */
+    private static final Pattern LOST =
+            Pattern.compile("deadline exceeded|i/o timeout|no route to host|Client.Timeout");
 
     private final StepInfo info;
     private final Manifest trial;
@@ -46,7 +53,9 @@ public final class AdmissionStep implements Step, Scripted {
             return Probe.satisfied("dry run of " + trial.ref() + " admitted");
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.WEBHOOK_SILENT) {
-                return LOST.matcher(e.problem().detail()).find() ? new Probe.Hindered(e.problem().detail(), e.problem()) : Probe.needed(e.problem().detail());
+                return LOST.matcher(e.problem().detail()).find()
+                        ? new Probe.Hindered(e.problem().detail(), e.problem())
+                        : Probe.needed(e.problem().detail());
             }
             throw e;
         }

@@ -15,11 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's API at whichever address answers: the VIP, then each server. One server without power keeps nobody waiting for it. */
+/**
+ * The cluster's API at whichever address answers: the VIP, then each server. One server without power keeps nobody
+ * waiting for it.
+ */
 public final class AnyServer {
     /** Another address may still be a server of this cluster. */
-    private static final Set<ProblemCode> NOT_HERE =
-            Set.of(ProblemCode.API_UNREACHABLE, ProblemCode.API_CERTIFICATE, ProblemCode.API_CERTIFICATE_TIME, ProblemCode.API_NOT_KUBERNETES);
+    private static final Set<ProblemCode> NOT_HERE = Set.of(
+            ProblemCode.API_UNREACHABLE,
+            ProblemCode.API_CERTIFICATE,
+            ProblemCode.API_CERTIFICATE_TIME,
+            ProblemCode.API_NOT_KUBERNETES);
 
     private AnyServer() {}
 
@@ -30,7 +36,8 @@ public final class AnyServer {
     }
 
     /** @throws ProblemException as {@link ClusterApi}; when nobody answers, what came of the last address */
-    public static <T> T ask(ClusterSpec spec, Ports ports, StepContext context, Question<T> question) throws ProblemException, InterruptedException {
+    public static <T> T ask(ClusterSpec spec, Ports ports, StepContext context, Question<T> question)
+            throws ProblemException, InterruptedException {
         return ask(spec, ports, context, context.require(Keys.KUBECONFIG), question);
     }
 
@@ -41,11 +48,13 @@ public final class AnyServer {
     }
 
     /** Of a cluster that stands, for who asks without a run. */
-    public static <T> T ask(ClusterSpec spec, Ports ports, Secret kubeconfig, Question<T> question) throws ProblemException, InterruptedException {
+    public static <T> T ask(ClusterSpec spec, Ports ports, Secret kubeconfig, Question<T> question)
+            throws ProblemException, InterruptedException {
         return ask(all(spec, spec.addresses().vip().toString()), ports, kubeconfig, question);
     }
 
-    private static <T> T ask(Set<String> addresses, Ports ports, Secret kubeconfig, Question<T> question) throws ProblemException, InterruptedException {
+    private static <T> T ask(Set<String> addresses, Ports ports, Secret kubeconfig, Question<T> question)
+            throws ProblemException, InterruptedException {
         @Nullable ProblemException last = null;
         for (String address : addresses) {
             try {
@@ -66,14 +75,16 @@ public final class AnyServer {
     }
 
     /**
-     * While the cluster begins there is one server and no VIP: asking others would only wait for silence. One that was cut short before kube-vip, or has
-     * lost it, has no VIP either, and every question would wait three seconds there: its server is asked first.
+     * While the cluster begins there is one server and no VIP: asking others would only wait for silence. One that was
+     * cut short before kube-vip, or has lost it, has no VIP either, and every question would wait three seconds there:
+     * its server is asked first.
      */
     private static Set<String> addresses(ClusterSpec spec, StepContext context) {
         Standing standing = context.require(Keys.STANDING);
         String vip = spec.addresses().vip().toString();
         String lead = standing.lead().address().toString();
-        if ((standing.begun() && carried(spec, context)) || context.find(Keys.VIP).isPresent()) {
+        if ((standing.begun() && carried(spec, context))
+                || context.find(Keys.VIP).isPresent()) {
             return all(spec, vip, lead);
         }
         return standing.begun() ? all(spec, lead, vip) : Set.of(lead);
@@ -82,11 +93,15 @@ public final class AnyServer {
     /** Whether a server had the VIP when it was looked at. */
     private static boolean carried(ClusterSpec spec, StepContext context) {
         return spec.servers().stream()
-                .anyMatch(server -> context.find(Keys.facts(server.name())).flatMap(facts -> facts.interfaceOf(spec.addresses().vip())).isPresent());
+                .anyMatch(server -> context.find(Keys.facts(server.name()))
+                        .flatMap(facts -> facts.interfaceOf(spec.addresses().vip()))
+                        .isPresent());
     }
 
     private static Set<String> all(ClusterSpec spec, String... before) {
-        return Stream.concat(Stream.of(before), spec.servers().stream().map(NodeSpec::address).map(Object::toString))
+        return Stream.concat(
+                        Stream.of(before),
+                        spec.servers().stream().map(NodeSpec::address).map(Object::toString))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

@@ -34,12 +34,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Applies a component's objects and waits until its pods are there. What Argo CD follows and somebody changed in Git is Git's
- * business: it is neither drift nor repaired here; what is gone is put back, unless its file is gone too.
+ * Applies a component's objects and waits until its pods are there. What Argo CD follows and somebody changed in Git is
+ * Git's business: it is neither drift nor repaired here; what is gone is put back, unless its file is gone too.
  */
 public final class ApplyStep implements Step, InGit, Scripted {
     /** How long Argo CD is waited for after a commit, before what it says is applied. */
     private static final Duration LOOK = Duration.ofSeconds(1);
+
     private static final int LOOKS = 30;
 
     private static final Ready NOTHING_MORE = (api, context) -> Optional.empty();
@@ -129,7 +130,8 @@ public final class ApplyStep implements Step, InGit, Scripted {
         Comparison all = Comparison.of(manifests, api, ports.upkeep());
         Optional<ObjectRef> foreign = all.foreign();
         if (foreign.isPresent()) {
-            return new Probe.Impossible(Problem.blocking(ProblemCode.OBJECT_FOREIGN, Map.of("object", foreign.get().toString())));
+            return new Probe.Impossible(Problem.blocking(
+                    ProblemCode.OBJECT_FOREIGN, Map.of("object", foreign.get().toString())));
         }
         List<Change> changes = all.changes();
         if (!changes.isEmpty()) {
@@ -137,34 +139,56 @@ public final class ApplyStep implements Step, InGit, Scripted {
             if (upgraded.isPresent()) {
                 return Probe.satisfied(upgraded.get());
             }
-            return all.drifted() ? new Probe.Drifted(few(changes.stream().map(Change::subject).toList()), changes)
+            return all.drifted()
+                    ? new Probe.Drifted(
+                            few(changes.stream().map(Change::subject).toList()), changes)
                     : new Probe.Needed(few(changes.stream().map(Change::subject).toList()), changes);
         }
         if (!all.underWay().isEmpty()) {
-            return Probe.needed("in Git, not in the cluster yet: " + few(all.underWay().stream().map(each -> each.wanted().ref().toString()).toList()));
+            return Probe.needed("in Git, not in the cluster yet: "
+                    + few(all.underWay().stream()
+                            .map(each -> each.wanted().ref().toString())
+                            .toList()));
         }
-        // What its owner sealed in Git opens to the owner's value, and of what the owner removed there nothing comes: nobody waits for either.
+        // What its owner sealed in Git opens to the owner's value, and of what the owner removed there nothing comes:
+        // nobody waits for either.
         boolean theirs = all.removed()
-                || (all.kept() == manifests.size() && manifests.stream().allMatch(manifest -> manifest.ref().kind().equals(SealedSecret.KIND)));
+                || (all.kept() == manifests.size()
+                        && manifests.stream()
+                                .allMatch(manifest -> manifest.ref().kind().equals(SealedSecret.KIND)));
         String applied = manifests.size() == 1 ? manifests.getFirst().ref().toString() : manifests.size() + " objects";
-        String asked = theirs || ready.equals(NOTHING_MORE) || applied.equals(info.patience().polls()) ? "" : ", " + info.patience().polls();
+        String asked = theirs
+                        || ready.equals(NOTHING_MORE)
+                        || applied.equals(info.patience().polls())
+                ? ""
+                : ", " + info.patience().polls();
         String evidence = applied + asked + (all.kept() > 0 ? ", " + all.kept() + " as in Git" : "");
         Optional<Probe> pods = pods(api, manifests);
-        Optional<Probe> missing = pods.isPresent() || theirs ? pods : ready.missing(api, context).map(Probe::needed);
+        Optional<Probe> missing =
+                pods.isPresent() || theirs ? pods : ready.missing(api, context).map(Probe::needed);
         return missing.orElseGet(() -> Probe.satisfied(evidence));
     }
 
     /** What its owner removed from Git: deleted in the cluster, it would not be made again. */
     public Set<ObjectRef> removed(StepContext context) throws ProblemException, InterruptedException {
-        return Comparison.removed(source.manifests(context).stream().map(Manifest::ref).toList(), api(context), ports.upkeep());
+        return Comparison.removed(
+                source.manifests(context).stream().map(Manifest::ref).toList(), api(context), ports.upkeep());
     }
 
     @Override
     public void script(Script script) throws ProblemException, InterruptedException {
         List<Manifest> manifests = source.manifests(script.context());
-        script.apply(script.name(), ApplyOrder.groups(manifests).stream().flatMap(List::stream).toList());
-        manifests.stream().map(Manifest::ref).filter(ref -> Images.WORKLOADS.contains(ref.kind()))
-                .forEach(ref -> script.call("rolled_out", script.patience().toSeconds(), ref.namespace(), ref.kind().toLowerCase(Locale.ROOT) + "/" + ref.name()));
+        script.apply(
+                script.name(),
+                ApplyOrder.groups(manifests).stream().flatMap(List::stream).toList());
+        manifests.stream()
+                .map(Manifest::ref)
+                .filter(ref -> Images.WORKLOADS.contains(ref.kind()))
+                .forEach(ref -> script.call(
+                        "rolled_out",
+                        script.patience().toSeconds(),
+                        ref.namespace(),
+                        ref.kind().toLowerCase(Locale.ROOT) + "/" + ref.name()));
     }
 
     @Override
@@ -177,7 +201,8 @@ public final class ApplyStep implements Step, InGit, Scripted {
             ports.upkeep().write(all.behind());
         }
         Map<String, String> revisions = new TreeMap<>();
-        Set<String> waiting = Stream.concat(all.behind().stream(), all.underWay().stream()).map(GitUpkeep.Tracked::application)
+        Set<String> waiting = Stream.concat(all.behind().stream(), all.underWay().stream())
+                .map(GitUpkeep.Tracked::application)
                 .collect(Collectors.toCollection(TreeSet::new));
         for (String application : waiting) {
             revisions.put(application, revision(application, api));
@@ -189,11 +214,13 @@ public final class ApplyStep implements Step, InGit, Scripted {
                 context.pause(LOOK);
             }
         }
-        // A field that the plan names no more is Hearth's too: it goes only when both have let go of it. Git says the same, so nobody undoes this.
+        // A field that the plan names no more is Hearth's too: it goes only when both have let go of it. Git says the
+        // same, so nobody undoes this.
         apply(all.shared(), api, context);
     }
 
-    private static void apply(List<Manifest> manifests, ClusterApi api, StepContext context) throws ProblemException, InterruptedException {
+    private static void apply(List<Manifest> manifests, ClusterApi api, StepContext context)
+            throws ProblemException, InterruptedException {
         for (List<Manifest> group : ApplyOrder.groups(manifests)) {
             group.forEach(manifest -> context.log("apply " + manifest.ref()));
             SideBySide.all(group, manifest -> {
@@ -204,7 +231,8 @@ public final class ApplyStep implements Step, InGit, Scripted {
     }
 
     /** Whether Argo CD still is where it was, in one of them: it would set back what is applied. */
-    private static boolean same(Map<String, String> revisions, ClusterApi api) throws ProblemException, InterruptedException {
+    private static boolean same(Map<String, String> revisions, ClusterApi api)
+            throws ProblemException, InterruptedException {
         for (Map.Entry<String, String> before : revisions.entrySet()) {
             if (!before.getValue().isEmpty() && revision(before.getKey(), api).equals(before.getValue())) {
                 return true;
@@ -214,11 +242,15 @@ public final class ApplyStep implements Step, InGit, Scripted {
     }
 
     private static String revision(String application, ClusterApi api) throws ProblemException, InterruptedException {
-        return api.objects().get(ArgoCd.application(application)).flatMap(found -> found.text("status", "sync", "revision")).orElse("");
+        return api.objects()
+                .get(ArgoCd.application(application))
+                .flatMap(found -> found.text("status", "sync", "revision"))
+                .orElse("");
     }
 
     private static String few(List<String> names) {
-        return names.stream().limit(5).collect(Collectors.joining(", ")) + (names.size() > 5 ? " and " + (names.size() - 5) + " more" : "");
+        return names.stream().limit(5).collect(Collectors.joining(", "))
+                + (names.size() > 5 ? " and " + (names.size() - 5) + " more" : "");
     }
 
     /** Through the VIP: what stands on the control plane comes when that is up. */
@@ -226,9 +258,15 @@ public final class ApplyStep implements Step, InGit, Scripted {
         return ports.atVip(spec, context);
     }
 
-    private static Optional<Probe> pods(ClusterApi api, List<Manifest> manifests) throws ProblemException, InterruptedException {
-        List<ObjectRef> workloads = manifests.stream().map(Manifest::ref).filter(ref -> Images.WORKLOADS.contains(ref.kind())).toList();
-        return SideBySide.all(workloads, ref -> rollout(api, ref)).stream().flatMap(Optional::stream).findFirst();
+    private static Optional<Probe> pods(ClusterApi api, List<Manifest> manifests)
+            throws ProblemException, InterruptedException {
+        List<ObjectRef> workloads = manifests.stream()
+                .map(Manifest::ref)
+                .filter(ref -> Images.WORKLOADS.contains(ref.kind()))
+                .toList();
+        return SideBySide.all(workloads, ref -> rollout(api, ref)).stream()
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** What a workload's pods lack; nothing where there is no workload, which is no business of theirs. */
@@ -244,8 +282,9 @@ public final class ApplyStep implements Step, InGit, Scripted {
         }
         String why = ref + " " + rollout;
         Optional<PodTroubles> trouble = PodTroubles.of(workload.get(), api.objects());
-        return Optional.of(trouble.<Probe>map(found -> found.lasting() ? new Probe.Impossible(found.problem())
-                : new Probe.Hindered(why + ", " + found.word(), found.problem()))
+        return Optional.of(trouble.<Probe>map(found -> found.lasting()
+                        ? new Probe.Impossible(found.problem())
+                        : new Probe.Hindered(why + ", " + found.word(), found.problem()))
                 .orElseGet(() -> Probe.needed(why)));
     }
 }

@@ -16,8 +16,15 @@ public record AskedCluster(ClusterSpec spec, Ports ports) {
             if (!(new AccessStep(spec, ports).probe(context) instanceof Probe.Satisfied access)) {
                 return Optional.empty();
             }
-            String server = access.outputs().find(Keys.STANDING).orElseThrow().lead().address().toString();
-            return question.to(ports.apis().open(server, access.outputs().find(Keys.KUBECONFIG).orElseThrow()).objects());
+            String server = access.outputs()
+                    .find(Keys.STANDING)
+                    .orElseThrow()
+                    .lead()
+                    .address()
+                    .toString();
+            return question.to(ports.apis()
+                    .open(server, access.outputs().find(Keys.KUBECONFIG).orElseThrow())
+                    .objects());
         } catch (ProblemException e) {
             return Optional.empty();
         }

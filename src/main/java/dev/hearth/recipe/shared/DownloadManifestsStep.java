@@ -40,8 +40,11 @@ public final class DownloadManifestsStep implements Step, Scripted {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(PlatformIds.DOWNLOAD_MANIFESTS, "downloads",
-                Patience.upTo(Duration.ofMinutes(10), Duration.ofSeconds(3), downloads.size() + " files"), List.of());
+        return NodeStepInfo.onCluster(
+                PlatformIds.DOWNLOAD_MANIFESTS,
+                "downloads",
+                Patience.upTo(Duration.ofMinutes(10), Duration.ofSeconds(3), downloads.size() + " files"),
+                List.of());
     }
 
     @Override
@@ -54,13 +57,24 @@ public final class DownloadManifestsStep implements Step, Scripted {
         List<Change> changes = new ArrayList<>();
         Map<String, Integer> known = new TreeMap<>();
         for (Download download : downloads) {
-            ports.artifacts().cached(download).ifPresentOrElse(
-                    file -> known.merge(file.provenance().name().toLowerCase(Locale.ROOT).replace('_', ' '), 1, Integer::sum),
-                    () -> changes.add(new Change(Change.Verb.DOWNLOAD, download.name(), "desktop")));
+            ports.artifacts()
+                    .cached(download)
+                    .ifPresentOrElse(
+                            file -> known.merge(
+                                    file.provenance()
+                                            .name()
+                                            .toLowerCase(Locale.ROOT)
+                                            .replace('_', ' '),
+                                    1,
+                                    Integer::sum),
+                            () -> changes.add(new Change(Change.Verb.DOWNLOAD, download.name(), "desktop")));
         }
-        return changes.isEmpty() ? Probe.satisfied(downloads.size() + " files, sha256: "
-                + known.entrySet().stream().map(sums -> sums.getValue() + " " + sums.getKey()).collect(Collectors.joining(", ")))
-                        : new Probe.Needed(changes.size() + " of " + downloads.size() + " absent", changes);
+        return changes.isEmpty()
+                ? Probe.satisfied(downloads.size() + " files, sha256: "
+                        + known.entrySet().stream()
+                                .map(sums -> sums.getValue() + " " + sums.getKey())
+                                .collect(Collectors.joining(", ")))
+                : new Probe.Needed(changes.size() + " of " + downloads.size() + " absent", changes);
     }
 
     /** They are downloaded when the script is made: what is applied of them stands in it. */
@@ -73,7 +87,10 @@ public final class DownloadManifestsStep implements Step, Scripted {
         }
     }
 
-    /** The first that cannot be had is told when the others are there or have failed too: a retry has only the missing ones to bring. */
+    /**
+     * The first that cannot be had is told when the others are there or have failed too: a retry has only the missing
+     * ones to bring.
+     */
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
         AtomicInteger done = new AtomicInteger();
@@ -83,7 +100,8 @@ public final class DownloadManifestsStep implements Step, Scripted {
             for (Download download : downloads) {
                 fetched.add(all.submit(() -> {
                     Artifacts.Fetched file = ports.artifacts().fetch(download, Transfer.ignored());
-                    context.progress((double) done.incrementAndGet() / downloads.size(), done + " of " + downloads.size());
+                    context.progress(
+                            (double) done.incrementAndGet() / downloads.size(), done + " of " + downloads.size());
                     return file;
                 }));
             }

@@ -12,12 +12,14 @@ public final class Downloads {
 
     public static Transfer progress(StepContext context) {
         return (bytes, total) -> context.progress(
-                total > 0 ? (double) bytes / total : 0, total > 0 ? megabytes(bytes) + " of " + megabytes(total) + " MB" : megabytes(bytes) + " MB");
+                total > 0 ? (double) bytes / total : 0,
+                total > 0 ? megabytes(bytes) + " of " + megabytes(total) + " MB" : megabytes(bytes) + " MB");
     }
 
     public static String evidence(Artifacts.Fetched file) {
-        return "sha256 " + file.sha256().substring(0, 12) + " " + file.provenance().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ", "
-                + megabytes(file.size()) + " MB";
+        return "sha256 " + file.sha256().substring(0, 12) + " "
+                + file.provenance().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ", " + megabytes(file.size())
+                + " MB";
     }
 
     private static String megabytes(long bytes) {

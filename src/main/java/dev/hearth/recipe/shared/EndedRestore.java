@@ -14,16 +14,31 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * What a restore leaves that was cut short while it took its marks away. The server that it began on loses its mark first: where only others have
- * one, each with data again, they have all joined the restored cluster, and nothing is left to be done.
+ * What a restore leaves that was cut short while it took its marks away. The server that it began on loses its mark
+ * first: where only others have one, each with data again, they have all joined the restored cluster, and nothing is
+ * left to be done.
  */
 public final class EndedRestore {
     private EndedRestore() {}
 
-    /** Servers whose marks say nothing any more; none while a restore is under way, or may be on a server that could not be looked at. */
+    /**
+     * Servers whose marks say nothing any more; none while a restore is under way, or may be on a server that could not
+     * be looked at.
+     */
     public static List<NodeSpec> marked(ClusterSpec spec, StepContext context) {
-        boolean ended = spec.servers().stream().allMatch(server -> context.find(Keys.facts(server.name())).map(NodeFacts::k3s).filter(EndedRestore::through).isPresent());
-        return ended ? spec.servers().stream().filter(server -> context.require(Keys.facts(server.name())).k3s().restore().isPresent()).toList() : List.of();
+        boolean ended = spec.servers().stream()
+                .allMatch(server -> context.find(Keys.facts(server.name()))
+                        .map(NodeFacts::k3s)
+                        .filter(EndedRestore::through)
+                        .isPresent());
+        return ended
+                ? spec.servers().stream()
+                        .filter(server -> context.require(Keys.facts(server.name()))
+                                .k3s()
+                                .restore()
+                                .isPresent())
+                        .toList()
+                : List.of();
     }
 
     private static boolean through(NodeFacts.ExistingK3s k3s) {
@@ -31,8 +46,12 @@ public final class EndedRestore {
     }
 
     public static Probe left(List<NodeSpec> marked) {
-        return new Probe.Drifted("a restore has ended, its marks are left on " + marked.stream().map(NodeSpec::name).collect(Collectors.joining(", ")),
-                marked.stream().map(server -> new Change(Change.Verb.REMOVE, K3sPaths.RESTORE, server.name())).toList());
+        return new Probe.Drifted(
+                "a restore has ended, its marks are left on "
+                        + marked.stream().map(NodeSpec::name).collect(Collectors.joining(", ")),
+                marked.stream()
+                        .map(server -> new Change(Change.Verb.REMOVE, K3sPaths.RESTORE, server.name()))
+                        .toList());
     }
 
     public static void forget(List<NodeSpec> marked, Ports ports) throws ProblemException, InterruptedException {

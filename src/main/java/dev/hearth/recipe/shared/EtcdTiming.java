@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How soon etcd elects another leader, the same on all servers, and the lease of kube-vip that outlasts an election (docs/adr/0014). Chosen when a
- * cluster begins; one that stands keeps its own, whatever is accepted later.
+ * How soon etcd elects another leader, the same on all servers, and the lease of kube-vip that outlasts an election
+ * (docs/adr/0014). Chosen when a cluster begins; one that stands keeps its own, whatever is accepted later.
  */
 public enum EtcdTiming {
     /** etcd's own defaults. */
@@ -30,14 +30,20 @@ public enum EtcdTiming {
 
     /** Of the first server that has the cluster; of one that begins, as planned. */
     public static EtcdTiming of(ClusterSpec spec, StepContext context) {
-        Optional<Integer> standing = spec.servers().stream().flatMap(server -> context.find(Keys.facts(server.name())).stream())
-                .map(NodeFacts::k3s).filter(NodeFacts.ExistingK3s::serverData).flatMap(k3s -> k3s.election().stream()).findFirst();
-        return standing.map(election -> election >= PATIENT.election ? PATIENT : QUICK).orElseGet(() -> planned(spec));
+        Optional<Integer> standing = spec.servers().stream()
+                .flatMap(server -> context.find(Keys.facts(server.name())).stream())
+                .map(NodeFacts::k3s)
+                .filter(NodeFacts.ExistingK3s::serverData)
+                .flatMap(k3s -> k3s.election().stream())
+                .findFirst();
+        return standing.map(election -> election >= PATIENT.election ? PATIENT : QUICK)
+                .orElseGet(() -> planned(spec));
     }
 
     /** Patient where a server's slow disk was accepted. */
     public static EtcdTiming planned(ClusterSpec spec) {
-        boolean slow = spec.servers().stream().flatMap(server -> Stream.of("/res.media", "/res.fsync").map(server.name()::concat))
+        boolean slow = spec.servers().stream()
+                .flatMap(server -> Stream.of("/res.media", "/res.fsync").map(server.name()::concat))
                 .anyMatch(spec.decisions().accepted()::contains);
         return slow ? PATIENT : QUICK;
     }

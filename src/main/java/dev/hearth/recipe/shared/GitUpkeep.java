@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Brings a change of what Argo CD follows to where it looks: into the repository. Applied to the cluster alone, it would be undone
- * within seconds.
+ * Brings a change of what Argo CD follows to where it looks: into the repository. Applied to the cluster alone, it
+ * would be undone within seconds.
  */
 public interface GitUpkeep {
     /** How the file of an object stands that is otherwise in the cluster than the plan wants it. */
@@ -60,7 +60,9 @@ public interface GitUpkeep {
         return new GitUpkeep() {
             @Override
             public Map<ObjectRef, FileState> standing(List<Tracked> objects) {
-                return objects.stream().map(each -> each.wanted().ref()).collect(Collectors.toMap(Function.identity(), ref -> FileState.KEPT));
+                return objects.stream()
+                        .map(each -> each.wanted().ref())
+                        .collect(Collectors.toMap(Function.identity(), ref -> FileState.KEPT));
             }
 
             @Override
@@ -75,7 +77,9 @@ public interface GitUpkeep {
 
             @Override
             public Map<ObjectRef, FileState> leaving(List<Left> objects) {
-                return objects.stream().map(Left::ref).collect(Collectors.toMap(Function.identity(), ref -> FileState.KEPT));
+                return objects.stream()
+                        .map(Left::ref)
+                        .collect(Collectors.toMap(Function.identity(), ref -> FileState.KEPT));
             }
 
             @Override

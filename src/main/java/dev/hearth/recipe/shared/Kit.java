@@ -25,12 +25,16 @@ import java.util.TreeMap;
 public final class Kit {
     /** Secrets of all sealing keys, to be applied as they are. */
     public static final String SEALING_KEYS = "sealing-keys.yaml";
-    /** Secrets that issuers sign with, to be applied as they are: of ACME accounts, and of a CA of the home's own, which devices trust. */
+    /**
+     * Secrets that issuers sign with, to be applied as they are: of ACME accounts, and of a CA of the home's own, which
+     * devices trust.
+     */
     public static final String ISSUERS = "issuers.yaml";
     /** The same in a kit from when only accounts were in it. */
     private static final String ACCOUNTS = "acme-accounts.yaml";
     /** The Secret with the wildcard certificate, as it was when the kit was written; only of an ACME server. */
     public static final String CERTIFICATE = "certificate.yaml";
+
     public static final String TOKEN = "server-token";
     public static final String PLAN = RecoveryKits.PLAN;
     public static final String INSTRUCTIONS = "README.txt";
@@ -48,17 +52,23 @@ public final class Kit {
      * @return empty when there is no file
      * @throws ProblemException KIT_PASSPHRASE_MISSING, and as {@link dev.hearth.port.RecoveryKits#read}
      */
-    public static Optional<Kit> open(Path file, SecretRef passphrase, Safe safe) throws ProblemException, InterruptedException {
+    public static Optional<Kit> open(Path file, SecretRef passphrase, Safe safe)
+            throws ProblemException, InterruptedException {
         if (!safe.kits().exists(file)) {
             return Optional.empty();
         }
-        return safe.kits().read(file, passphrase(file, passphrase, safe.secrets())).map(files -> new Kit(file, files));
+        return safe.kits()
+                .read(file, passphrase(file, passphrase, safe.secrets()))
+                .map(files -> new Kit(file, files));
     }
 
     /** @throws ProblemException KIT_PASSPHRASE_MISSING */
     public static Secret passphrase(Path file, SecretRef ref, SecretStore secrets) throws ProblemException {
-        return secrets.find(ref).filter(secret -> !secret.isEmpty())
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_PASSPHRASE_MISSING, Map.of("path", file.toString(), "name", ref.name())).asException());
+        return secrets.find(ref)
+                .filter(secret -> !secret.isEmpty())
+                .orElseThrow(() -> Problem.blocking(
+                                ProblemCode.KIT_PASSPHRASE_MISSING, Map.of("path", file.toString(), "name", ref.name()))
+                        .asException());
     }
 
     public Optional<Secret> file(String name) {
@@ -79,9 +89,13 @@ public final class Kit {
         return manifests;
     }
 
-    /** Whether it was written for the cluster of this server token: the part that says which CA signed it is compared. */
+    /**
+     * Whether it was written for the cluster of this server token: the part that says which CA signed it is compared.
+     */
     public boolean of(Secret token) {
-        return Optional.ofNullable(files.get(TOKEN)).filter(kept -> cluster(kept).equals(cluster(token))).isPresent();
+        return Optional.ofNullable(files.get(TOKEN))
+                .filter(kept -> cluster(kept).equals(cluster(token)))
+                .isPresent();
     }
 
     private List<LiveObject> objects(String name) throws ProblemException {
@@ -102,7 +116,9 @@ public final class Kit {
             return objects;
         } catch (RuntimeException e) {
             // without the cause: a parser quotes what it cannot read
-            throw Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", file.toString())).detail(name).asException();
+            throw Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", file.toString()))
+                    .detail(name)
+                    .asException();
         }
     }
 

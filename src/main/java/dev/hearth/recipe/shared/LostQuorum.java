@@ -26,27 +26,50 @@ public final class LostQuorum {
     private LostQuorum() {}
 
     /**
-     * For an API that was found not to be ready. A server without k3s may be one that has yet to join; where the cluster's kubeconfig is kept here,
-     * it was built before, and the server is a member that lost its disk.
+     * For an API that was found not to be ready. A server without k3s may be one that has yet to join; where the
+     * cluster's kubeconfig is kept here, it was built before, and the server is a member that lost its disk.
      *
      * @param spec with all servers that are members
      * @return QUORUM_LOST (Retry.SOON: a server may be on its way); empty when a majority runs, or none at all
      */
-    public static Optional<Problem> of(ClusterSpec spec, Ports ports, StepContext context) throws ProblemException, InterruptedException {
+    public static Optional<Problem> of(ClusterSpec spec, Ports ports, StepContext context)
+            throws ProblemException, InterruptedException {
         boolean built = ports.kubeconfigs().authority(ports.kubeconfig()).isPresent();
         List<NodeSpec> servers = spec.servers().stream()
-                .filter(server -> built || context.find(Keys.facts(server.name())).filter(facts -> facts.k3s().authority().isEmpty()).isEmpty()).toList();
+                .filter(server -> built
+                        || context.find(Keys.facts(server.name()))
+                                .filter(facts -> facts.k3s().authority().isEmpty())
+                                .isEmpty())
+                .toList();
         List<Boolean> run = SideBySide.all(servers, server -> runs(server, ports, context));
-        List<String> missing = IntStream.range(0, servers.size()).filter(i -> !run.get(i)).mapToObj(i -> servers.get(i).name()).toList();
+        List<String> missing = IntStream.range(0, servers.size())
+                .filter(i -> !run.get(i))
+                .mapToObj(i -> servers.get(i).name())
+                .toList();
         Quorum quorum = new Quorum(servers.size());
         int up = servers.size() - missing.size();
-        return up == 0 || quorum.spare(up) >= 0 ? Optional.empty() : Optional.of(Problem.blocking(ProblemCode.QUORUM_LOST, Map.of("nodes", String.join(", ", missing),
-                "up", String.valueOf(up), "servers", String.valueOf(servers.size()), "majority", String.valueOf(quorum.majority()))).retry(Retry.SOON));
+        return up == 0 || quorum.spare(up) >= 0
+                ? Optional.empty()
+                : Optional.of(Problem.blocking(
+                                ProblemCode.QUORUM_LOST,
+                                Map.of(
+                                        "nodes",
+                                        String.join(", ", missing),
+                                        "up",
+                                        String.valueOf(up),
+                                        "servers",
+                                        String.valueOf(servers.size()),
+                                        "majority",
+                                        String.valueOf(quorum.majority())))
+                        .retry(Retry.SOON));
     }
 
     /** The same in the place of what came of asking the API, when it is the reason. */
-    public static ProblemException behind(ProblemException silence, ClusterSpec spec, Ports ports, StepContext context) throws ProblemException, InterruptedException {
-        return silence.problem().code() == ProblemCode.API_UNREACHABLE ? of(spec, ports, context).map(Problem::asException).orElse(silence) : silence;
+    public static ProblemException behind(ProblemException silence, ClusterSpec spec, Ports ports, StepContext context)
+            throws ProblemException, InterruptedException {
+        return silence.problem().code() == ProblemCode.API_UNREACHABLE
+                ? of(spec, ports, context).map(Problem::asException).orElse(silence)
+                : silence;
     }
 
     /** One that this run could not look at is not asked by SSH again. One that has moved waits for its old address. */

@@ -21,15 +21,18 @@ public final class Outsiders {
     private Outsiders() {}
 
     /**
-     * The nodes as the cluster has them. The VIP is asked too, with what a server keeps that does not run: those that the plan has not may be who
-     * answers there.
+     * The nodes as the cluster has them. The VIP is asked too, with what a server keeps that does not run: those that
+     * the plan has not may be who answers there.
      *
      * @return empty where nobody answers
      * @throws ProblemException when somebody answers and does not say
      */
-    public static Optional<List<NodeStatus>> nodes(ClusterSpec spec, Ports ports, StepContext context) throws ProblemException, InterruptedException {
+    public static Optional<List<NodeStatus>> nodes(ClusterSpec spec, Ports ports, StepContext context)
+            throws ProblemException, InterruptedException {
         @Nullable ProblemException refusal = null;
-        for (NodeSpec server : spec.servers().stream().filter(node -> context.find(Keys.facts(node.name())).isPresent()).toList()) {
+        for (NodeSpec server : spec.servers().stream()
+                .filter(node -> context.find(Keys.facts(node.name())).isPresent())
+                .toList()) {
             Optional<Secret> kubeconfig = ports.shell(server).kubeconfig();
             if (kubeconfig.isPresent()) {
                 try {
@@ -53,15 +56,24 @@ public final class Outsiders {
      * @return NODES_OUTSIDE_PLAN
      */
     public static Optional<Problem> problem(List<NodeStatus> found, List<NodeSpec> planned) {
-        String others = found.stream().filter(node -> planned.stream().noneMatch(each -> isAt(each, node)))
-                .map(node -> node.name() + " " + String.join(" ", node.internalIps())).collect(Collectors.joining(", "));
-        return others.isEmpty() ? Optional.empty()
-                : Optional.of(Problem.blocking(ProblemCode.NODES_OUTSIDE_PLAN,
-                        Map.of("found", others, "nodes", planned.stream().map(NodeSpec::name).collect(Collectors.joining(", ")))));
+        String others = found.stream()
+                .filter(node -> planned.stream().noneMatch(each -> isAt(each, node)))
+                .map(node -> node.name() + " " + String.join(" ", node.internalIps()))
+                .collect(Collectors.joining(", "));
+        return others.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Problem.blocking(
+                        ProblemCode.NODES_OUTSIDE_PLAN,
+                        Map.of(
+                                "found",
+                                others,
+                                "nodes",
+                                planned.stream().map(NodeSpec::name).collect(Collectors.joining(", ")))));
     }
 
     /** A machine may have another name in the cluster than in the plan. */
     private static boolean isAt(NodeSpec planned, NodeStatus node) {
-        return planned.name().equals(node.name()) || node.internalIps().contains(planned.address().toString());
+        return planned.name().equals(node.name())
+                || node.internalIps().contains(planned.address().toString());
     }
 }

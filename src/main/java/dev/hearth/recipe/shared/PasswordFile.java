@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** One password in a file of its own: its owner's alone from the first moment, on the disk before anybody relies on it. */
+/**
+ * One password in a file of its own: its owner's alone from the first moment, on the disk before anybody relies on it.
+ */
 public record PasswordFile(Path path) {
     /** The one that Argo CD made for admin. */
     public static PasswordFile ofArgoCd(Path folder) {
@@ -49,6 +51,9 @@ public record PasswordFile(Path path) {
     }
 
     private ProblemException unusable(IOException e) {
-        return new ProblemException(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString())).detail(e.toString()), e);
+        return new ProblemException(
+                Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
+                        .detail(e.toString()),
+                e);
     }
 }

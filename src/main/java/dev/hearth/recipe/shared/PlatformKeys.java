@@ -8,7 +8,8 @@ import dev.hearth.sealing.SealingKeys;
 /** What steps on the control plane hand on to each other. */
 public final class PlatformKeys {
     /** The cluster's sealing keys, from {@link PlatformIds#SEALING_KEY}; they are in the cluster then. */
-    public static final OutputKey<SealingKeys> SEALING_KEYS = new OutputKey<>("cluster/sealing-keys", SealingKeys.class);
+    public static final OutputKey<SealingKeys> SEALING_KEYS =
+            new OutputKey<>("cluster/sealing-keys", SealingKeys.class);
 
     /** Whether cert-manager is to ask public resolvers about the domain before the home's. */
     public static final OutputKey<Boolean> ASKS_WORLD = new OutputKey<>("desktop/asks-world", Boolean.class);

@@ -21,8 +21,20 @@ import java.nio.file.Path;
  * @param upkeep for what Argo CD follows
  */
 public record Ports(
-        RemoteHosts hosts, ClusterApis apis, Artifacts artifacts, Network network, Kubeconfigs kubeconfigs, Path kubeconfig, GitUpkeep upkeep) {
-    public Ports(RemoteHosts hosts, ClusterApis apis, Artifacts artifacts, Network network, Kubeconfigs kubeconfigs, Path kubeconfig) {
+        RemoteHosts hosts,
+        ClusterApis apis,
+        Artifacts artifacts,
+        Network network,
+        Kubeconfigs kubeconfigs,
+        Path kubeconfig,
+        GitUpkeep upkeep) {
+    public Ports(
+            RemoteHosts hosts,
+            ClusterApis apis,
+            Artifacts artifacts,
+            Network network,
+            Kubeconfigs kubeconfigs,
+            Path kubeconfig) {
         this(hosts, apis, artifacts, network, kubeconfigs, kubeconfig, GitUpkeep.none());
     }
 

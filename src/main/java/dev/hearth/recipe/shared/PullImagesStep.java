@@ -26,9 +26,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Has a node fetch the images that it will need, while the chain before them is still being built. Only those of which there is a pod
- * for each node, so that nothing is fetched in vain, and only of what does not run yet. Nothing waits for this step, and an image that
- * does not come is no failure here: the kubelet asks for it again, and the step that needs its pod says what is wrong.
+ * Has a node fetch the images that it will need, while the chain before them is still being built. Only those of which
+ * there is a pod for each node, so that nothing is fetched in vain, and only of what does not run yet. Nothing waits
+ * for this step, and an image that does not come is no failure here: the kubelet asks for it again, and the step that
+ * needs its pod says what is wrong.
  */
 public final class PullImagesStep implements Step {
     private final ClusterSpec spec;
@@ -44,7 +45,8 @@ public final class PullImagesStep implements Step {
      */
     public record Source(Download manifest, String namespace) {
         private List<Manifest> workloads(Artifacts artifacts) throws ProblemException, InterruptedException {
-            return new Upstream(artifacts, manifest).manifests(namespace, files -> Images.workloads(files.getFirst(), namespace));
+            return new Upstream(artifacts, manifest)
+                    .manifests(namespace, files -> Images.workloads(files.getFirst(), namespace));
         }
     }
 
@@ -59,8 +61,14 @@ public final class PullImagesStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.beside(StepIds.of(node, "pull-images"), "join", node, Patience.upTo(Duration.ofMinutes(30), Duration.ofSeconds(20), "k3s ctr images ls"),
-                Edge.hard(ready, "containers"), Edge.hard(StepIds.api(spec), "api"), Edge.hard(PlatformIds.DOWNLOAD_MANIFESTS, "manifest"));
+        return NodeStepInfo.beside(
+                StepIds.of(node, "pull-images"),
+                "join",
+                node,
+                Patience.upTo(Duration.ofMinutes(30), Duration.ofSeconds(20), "k3s ctr images ls"),
+                Edge.hard(ready, "containers"),
+                Edge.hard(StepIds.api(spec), "api"),
+                Edge.hard(PlatformIds.DOWNLOAD_MANIFESTS, "manifest"));
     }
 
     @Override
@@ -73,7 +81,11 @@ public final class PullImagesStep implements Step {
         absent.removeAll(wanted.isEmpty() ? Set.of() : ports.shell(node).images());
         return absent.isEmpty()
                 ? Probe.satisfied(wanted.isEmpty() ? "0 images absent" : wanted.size() + " images")
-                : new Probe.Needed(absent.size() + " images", absent.stream().map(image -> new Change(Change.Verb.DOWNLOAD, image, node.name())).toList());
+                : new Probe.Needed(
+                        absent.size() + " images",
+                        absent.stream()
+                                .map(image -> new Change(Change.Verb.DOWNLOAD, image, node.name()))
+                                .toList());
     }
 
     @Override
@@ -87,25 +99,31 @@ public final class PullImagesStep implements Step {
                 shell.done(NodeCommands.pullImage(image));
                 context.log("pulled " + image);
             } catch (ProblemException e) {
-                context.log("not pulled: " + image + ", " + e.problem().code().id() + " " + e.problem().detail());
+                context.log("not pulled: " + image + ", " + e.problem().code().id() + " "
+                        + e.problem().detail());
             }
         }
     }
 
     private Set<String> wanted(StepContext context) throws ProblemException, InterruptedException {
-        ClusterObjects objects = ports.apis().open(spec.addresses().vip().toString(), context.require(Keys.KUBECONFIG)).objects();
+        ClusterObjects objects = ports.apis()
+                .open(spec.addresses().vip().toString(), context.require(Keys.KUBECONFIG))
+                .objects();
         Set<String> wanted = new TreeSet<>();
         for (Source source : sources) {
             List<Manifest> workloads = source.workloads(ports.artifacts());
             if (!runs(workloads, objects)) {
-                wanted.addAll(Images.of(workloads.stream().map(Documents::content).toList()).onEach(spec.nodes().size()));
+                wanted.addAll(
+                        Images.of(workloads.stream().map(Documents::content).toList())
+                                .onEach(spec.nodes().size()));
             }
         }
         return wanted;
     }
 
     /** One of them is enough: they are applied together. */
-    private static boolean runs(List<Manifest> workloads, ClusterObjects objects) throws ProblemException, InterruptedException {
+    private static boolean runs(List<Manifest> workloads, ClusterObjects objects)
+            throws ProblemException, InterruptedException {
         for (Manifest workload : workloads) {
             if (objects.get(workload.ref()).isPresent()) {
                 return true;

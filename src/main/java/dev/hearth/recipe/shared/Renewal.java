@@ -8,7 +8,10 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Optional;
 
-/** Whether a certificate goes on: cert-manager calls it Ready until the day it ends, also while nobody gives it the next one. */
+/**
+ * Whether a certificate goes on: cert-manager calls it Ready until the day it ends, also while nobody gives it the next
+ * one.
+ */
 public final class Renewal {
     /** One takes some minutes, and after a failure cert-manager tries again in an hour. */
     private static final Duration GRACE = Duration.ofHours(2);
@@ -21,7 +24,14 @@ public final class Renewal {
      * @param certificate of cert-manager
      */
     public static Optional<LocalDate> missed(LiveObject certificate, Instant now) {
-        boolean due = certificate.text("status", "renewalTime").map(Instant::parse).filter(time -> time.plus(GRACE).isBefore(now)).isPresent();
-        return certificate.text("status", "notAfter").filter(end -> due).map(end -> LocalDate.ofInstant(Instant.parse(end), ZoneOffset.UTC));
+        boolean due = certificate
+                .text("status", "renewalTime")
+                .map(Instant::parse)
+                .filter(time -> time.plus(GRACE).isBefore(now))
+                .isPresent();
+        return certificate
+                .text("status", "notAfter")
+                .filter(end -> due)
+                .map(end -> LocalDate.ofInstant(Instant.parse(end), ZoneOffset.UTC));
     }
 }

@@ -17,7 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param keyBits of a new sealing key; the real ones are long
  * @param newKey another sealing key that the cluster gets, once it is made; null where it keeps the one that it has
  */
-public record Safe(RecoveryKits kits, SecretStore secrets, Path folder, KnownSums known, int keyBits, @Nullable AtomicReference<SealingKey> newKey) {
+public record Safe(
+        RecoveryKits kits,
+        SecretStore secrets,
+        Path folder,
+        KnownSums known,
+        int keyBits,
+        @Nullable AtomicReference<SealingKey> newKey) {
     /** For a cluster that keeps the key that it has. */
     public Safe(RecoveryKits kits, SecretStore secrets, Path folder, KnownSums known, int keyBits) {
         this(kits, secrets, folder, known, keyBits, null);

@@ -22,8 +22,12 @@ public final class SealingSecrets {
             try {
                 keys.add(SealedSecrets.key(secret));
             } catch (IllegalArgumentException e) {
-                throw new ProblemException(Problem.blocking(ProblemCode.SEALING_KEY_UNREADABLE, Map.of("object", secret.ref().toString()))
-                        .detail(String.valueOf(e.getMessage())), e);
+                throw new ProblemException(
+                        Problem.blocking(
+                                        ProblemCode.SEALING_KEY_UNREADABLE,
+                                        Map.of("object", secret.ref().toString()))
+                                .detail(String.valueOf(e.getMessage())),
+                        e);
             }
         }
         return keys;

@@ -10,14 +10,20 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Optional;
 
-/** The tokens of a cluster: {@code K10<CA hash>::server:<password>}, and one for agents, which no server joins with (docs/facts.md, k3s: joining). */
+/**
+ * The tokens of a cluster: {@code K10<CA hash>::server:<password>}, and one for agents, which no server joins with
+ * (docs/facts.md, k3s: joining).
+ */
 public final class ServerTokens {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int BYTES = 16;
 
     private ServerTokens() {}
 
-    /** As k3s keeps them on a server; empty while it has not written any. Without AGENT_TOKEN where agents join with the servers' own. */
+    /**
+     * As k3s keeps them on a server; empty while it has not written any. Without AGENT_TOKEN where agents join with the
+     * servers' own.
+     */
     public static Optional<Outputs> of(NodeShell shell) throws ProblemException, InterruptedException {
         Optional<String> token = read(shell, K3sPaths.TOKEN);
         if (token.isEmpty()) {
@@ -25,7 +31,8 @@ public final class ServerTokens {
         }
         Outputs outputs = Outputs.of(Keys.TOKEN, Secret.of(token.get()));
         Optional<String> own = agentPassword(shell).filter(found -> !found.equals(password(token.get())));
-        return Optional.of(own.map(found -> outputs.with(Keys.AGENT_TOKEN, Secret.of(found))).orElse(outputs));
+        return Optional.of(own.map(found -> outputs.with(Keys.AGENT_TOKEN, Secret.of(found)))
+                .orElse(outputs));
     }
 
     /** What agents join with, on a server that runs or ran; empty while there is none. */

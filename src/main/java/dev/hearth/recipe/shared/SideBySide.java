@@ -18,7 +18,8 @@ public final class SideBySide {
     /** How many calls are under way at the most. Each has a connection of its own, and the server other clients too. */
     public static final int WIDTH = 8;
 
-    private static final ThreadFactory THREADS = Thread.ofVirtual().name("side-by-side").factory();
+    private static final ThreadFactory THREADS =
+            Thread.ofVirtual().name("side-by-side").factory();
 
     private SideBySide() {}
 
@@ -29,10 +30,12 @@ public final class SideBySide {
     }
 
     /**
-     * What a loop over them would give: the answers in their order, or what the first of them in that order threw. Nothing is
-     * under way any more when it returns or throws; an interrupt, like a failure, reaches the calls that are.
+     * What a loop over them would give: the answers in their order, or what the first of them in that order threw.
+     * Nothing is under way any more when it returns or throws; an interrupt, like a failure, reaches the calls that
+     * are.
      */
-    public static <T, R> List<R> all(List<T> these, Call<? super T, ? extends R> call) throws ProblemException, InterruptedException {
+    public static <T, R> List<R> all(List<T> these, Call<? super T, ? extends R> call)
+            throws ProblemException, InterruptedException {
         if (these.isEmpty()) {
             return List.of();
         }
@@ -59,7 +62,8 @@ public final class SideBySide {
      *
      * @throws ProblemException what one of them threw before that
      */
-    public static <T, R> Optional<R> first(List<T> these, Call<? super T, Optional<R>> call) throws ProblemException, InterruptedException {
+    public static <T, R> Optional<R> first(List<T> these, Call<? super T, Optional<R>> call)
+            throws ProblemException, InterruptedException {
         try (ExecutorService threads = Executors.newThreadPerTaskExecutor(THREADS)) {
             try {
                 CompletionService<Optional<R>> asked = new ExecutorCompletionService<>(threads);

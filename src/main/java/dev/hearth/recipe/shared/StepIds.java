@@ -18,6 +18,7 @@ public final class StepIds {
     public static final StepId VIP = StepId.of("cluster/vip");
     /** In the place of {@link #VIP} where the API is at a server's own address. */
     private static final StepId API = StepId.of("cluster/api");
+
     public static final StepId KUBECONFIG = StepId.of("desktop/kubeconfig");
     public static final StepId VERIFY = StepId.of("cluster/verify");
 

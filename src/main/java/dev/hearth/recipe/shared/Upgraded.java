@@ -23,32 +23,60 @@ public final class Upgraded {
     private record Pair(ImageName planned, ImageName running) {}
 
     /**
-     * What runs and what is planned, as evidence; empty when what runs is no newer, or where only the owner's own change in Git made it so: then
-     * everything else follows the plan.
+     * What runs and what is planned, as evidence; empty when what runs is no newer, or where only the owner's own
+     * change in Git made it so: then everything else follows the plan.
      */
-    public static Optional<String> since(Collection<Manifest> planned, ClusterApi api, GitUpkeep upkeep) throws ProblemException, InterruptedException {
-        List<Manifest> workloads = planned.stream().filter(manifest -> Images.WORKLOADS.contains(manifest.ref().kind())).toList();
+    public static Optional<String> since(Collection<Manifest> planned, ClusterApi api, GitUpkeep upkeep)
+            throws ProblemException, InterruptedException {
+        List<Manifest> workloads = planned.stream()
+                .filter(manifest -> Images.WORKLOADS.contains(manifest.ref().kind()))
+                .toList();
         if (newer(workloads, api).isEmpty()) {
             return Optional.empty();
         }
         Set<ObjectRef> theirs = Comparison.of(workloads, api, upkeep).theirs();
-        return newer(workloads.stream().filter(manifest -> !theirs.contains(manifest.ref())).toList(), api);
+        return newer(
+                workloads.stream()
+                        .filter(manifest -> !theirs.contains(manifest.ref()))
+                        .toList(),
+                api);
     }
 
-    /** The version of a component is the tag that most of its images have: what runs beside it, as Argo CD's Redis, may well be upgraded alone. */
-    private static Optional<String> newer(List<Manifest> workloads, ClusterApi api) throws ProblemException, InterruptedException {
+    /**
+     * The version of a component is the tag that most of its images have: what runs beside it, as Argo CD's Redis, may
+     * well be upgraded alone.
+     */
+    private static Optional<String> newer(List<Manifest> workloads, ClusterApi api)
+            throws ProblemException, InterruptedException {
         List<Pair> pairs = SideBySide.all(workloads, manifest -> {
-            Set<String> running = api.objects().get(manifest.ref()).map(Images::named).orElse(Set.of());
-            return running.isEmpty() ? List.<Pair>of() : pairs(Images.named(new LiveObject(manifest.ref(), Documents.content(manifest))), running);
-        }).stream().flatMap(List::stream).toList();
-        List<String> tags = pairs.stream().map(pair -> pair.planned().reference()).sorted().toList();
+                    Set<String> running =
+                            api.objects().get(manifest.ref()).map(Images::named).orElse(Set.of());
+                    return running.isEmpty()
+                            ? List.<Pair>of()
+                            : pairs(Images.named(new LiveObject(manifest.ref(), Documents.content(manifest))), running);
+                })
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+        List<String> tags =
+                pairs.stream().map(pair -> pair.planned().reference()).sorted().toList();
         Optional<String> version = tags.stream().max(Comparator.comparingInt(tag -> Collections.frequency(tags, tag)));
-        return pairs.stream().filter(pair -> version.filter(pair.planned().reference()::equals).isPresent() && pair.running().upgrades(pair.planned())).findFirst()
-                .map(pair -> "runs " + pair.running().reference() + ", planned " + pair.planned().reference());
+        return pairs.stream()
+                .filter(pair ->
+                        version.filter(pair.planned().reference()::equals).isPresent()
+                                && pair.running().upgrades(pair.planned()))
+                .findFirst()
+                .map(pair -> "runs " + pair.running().reference() + ", planned "
+                        + pair.planned().reference());
     }
 
     private static List<Pair> pairs(Set<String> planned, Set<String> running) {
-        return planned.stream().map(ImageName::of)
-                .flatMap(wanted -> running.stream().map(ImageName::of).filter(wanted::sameRepository).map(found -> new Pair(wanted, found))).toList();
+        return planned.stream()
+                .map(ImageName::of)
+                .flatMap(wanted -> running.stream()
+                        .map(ImageName::of)
+                        .filter(wanted::sameRepository)
+                        .map(found -> new Pair(wanted, found)))
+                .toList();
     }
 }

@@ -20,9 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What upstream publishes, as objects, and what Hearth makes of it. The download step brought the files to the desktop and checked them; a look at
- * a cluster that another computer built brings what it needs to compare.
- * Some are large and a cluster is looked at again and again: what was made of them is kept, in memory and beside the files.
+ * What upstream publishes, as objects, and what Hearth makes of it. The download step brought the files to the desktop
+ * and checked them; a look at a cluster that another computer built brings what it needs to compare. Some are large and
+ * a cluster is looked at again and again: what was made of them is kept, in memory and beside the files.
  */
 public final class Upstream {
     private final Artifacts artifacts;
@@ -46,7 +46,8 @@ public final class Upstream {
      * @param dependsOn all that the manifests depend on beside the files, as a value that says all of itself as text
      * @throws ProblemException as {@link #read}
      */
-    public synchronized List<Manifest> manifests(Object dependsOn, Install install) throws ProblemException, InterruptedException {
+    public synchronized List<Manifest> manifests(Object dependsOn, Install install)
+            throws ProblemException, InterruptedException {
         List<String> sums = new ArrayList<>();
         for (Download file : files) {
             sums.add(fetched(artifacts, file).sha256());
@@ -73,16 +74,22 @@ public final class Upstream {
     }
 
     /** @throws ProblemException as {@link Artifacts#fetch} when the file is not there, MANIFEST_UNREADABLE */
-    public static List<Map<String, Object>> read(Artifacts artifacts, Download download) throws ProblemException, InterruptedException {
+    public static List<Map<String, Object>> read(Artifacts artifacts, Download download)
+            throws ProblemException, InterruptedException {
         try {
             return Documents.parse(Files.readString(fetched(artifacts, download).file()));
         } catch (IOException | IllegalArgumentException e) {
-            throw new ProblemException(Problem.blocking(ProblemCode.MANIFEST_UNREADABLE, Map.of("file", download.name(), "url", download.url()))
-                    .detail(String.valueOf(e.getMessage())), e);
+            throw new ProblemException(
+                    Problem.blocking(
+                                    ProblemCode.MANIFEST_UNREADABLE,
+                                    Map.of("file", download.name(), "url", download.url()))
+                            .detail(String.valueOf(e.getMessage())),
+                    e);
         }
     }
 
-    private static Artifacts.Fetched fetched(Artifacts artifacts, Download download) throws ProblemException, InterruptedException {
+    private static Artifacts.Fetched fetched(Artifacts artifacts, Download download)
+            throws ProblemException, InterruptedException {
         Optional<Artifacts.Fetched> there = artifacts.cached(download);
         return there.isPresent() ? there.get() : artifacts.fetch(download, Transfer.ignored());
     }

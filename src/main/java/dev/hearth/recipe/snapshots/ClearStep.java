@@ -20,7 +20,9 @@ import dev.hearth.recipe.shared.NodeStepInfo;
 import dev.hearth.recipe.shared.Ports;
 import java.util.List;
 
-/** Puts the data of a server aside that will join the restored one: with it, it would be a member of the old cluster. */
+/**
+ * Puts the data of a server aside that will join the restored one: with it, it would be a member of the old cluster.
+ */
 final class ClearStep implements Step {
     private final ClusterSpec spec;
     private final NodeSpec node;
@@ -34,7 +36,12 @@ final class ClearStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onNode(SnapshotIds.clear(node), SnapshotIds.COMPONENT, node, Patience.none(K3sPaths.RESTORE), Edge.hard(SnapshotIds.RESET, "reset"));
+        return NodeStepInfo.onNode(
+                SnapshotIds.clear(node),
+                SnapshotIds.COMPONENT,
+                node,
+                Patience.none(K3sPaths.RESTORE),
+                Edge.hard(SnapshotIds.RESET, "reset"));
     }
 
     @Override
@@ -42,15 +49,22 @@ final class ClearStep implements Step {
         if (node.equals(context.require(SnapshotIds.SOURCE))) {
             return Probe.satisfied("has the snapshot");
         }
-        return FindSnapshotStep.bare(node, context) || RestoreMark.on(ports.shell(node)).filter(context.require(SnapshotIds.MARK).cleared()::equals).isPresent()
+        return FindSnapshotStep.bare(node, context)
+                        || RestoreMark.on(ports.shell(node))
+                                .filter(context.require(SnapshotIds.MARK).cleared()::equals)
+                                .isPresent()
                 ? Probe.satisfied("without old data")
-                : new Probe.Needed("has its old data", List.of(new Change(Change.Verb.CHANGE, "/var/lib/rancher/k3s/server/db/etcd put aside", node.name())));
+                : new Probe.Needed(
+                        "has its old data",
+                        List.of(new Change(
+                                Change.Verb.CHANGE, "/var/lib/rancher/k3s/server/db/etcd put aside", node.name())));
     }
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
         NodeShell shell = ports.shell(node);
         ServerConfig.writeJoining(spec, node, shell, context);
-        shell.done(SnapshotCommands.clear(context.require(SnapshotIds.MARK).cleared().text()));
+        shell.done(SnapshotCommands.clear(
+                context.require(SnapshotIds.MARK).cleared().text()));
     }
 }

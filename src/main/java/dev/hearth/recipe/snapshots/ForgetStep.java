@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Takes the marks of a restore away, last: as long as the source has one, the restore can be run again and goes on. So that one goes first, and with
- * it the restore has ended; see {@link EndedRestore}.
+ * Takes the marks of a restore away, last: as long as the source has one, the restore can be run again and goes on. So
+ * that one goes first, and with it the restore has ended; see {@link EndedRestore}.
  */
 final class ForgetStep implements Step {
     private final ClusterSpec spec;
@@ -34,7 +34,11 @@ final class ForgetStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(SnapshotIds.FORGET, SnapshotIds.COMPONENT, Patience.none(K3sPaths.RESTORE), List.of(Edge.hard(StepIds.VERIFY, "whole-again")));
+        return NodeStepInfo.onCluster(
+                SnapshotIds.FORGET,
+                SnapshotIds.COMPONENT,
+                Patience.none(K3sPaths.RESTORE),
+                List.of(Edge.hard(StepIds.VERIFY, "whole-again")));
     }
 
     @Override

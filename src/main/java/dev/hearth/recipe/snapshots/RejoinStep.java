@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts k3s on a server without data, and waits until it is a full member of the restored cluster; the restored server is one. Agents went on, but
- * the snapshot may be from before they joined.
+ * Starts k3s on a server without data, and waits until it is a full member of the restored cluster; the restored server
+ * is one. Agents went on, but the snapshot may be from before they joined.
  */
 final class RejoinStep implements Step {
     private final ClusterSpec spec;
@@ -46,10 +46,17 @@ final class RejoinStep implements Step {
 
     @Override
     public StepInfo info() {
-        List<Edge> edges = node.role() == Role.SERVER ? List.of(Edge.hard(before, "learner"))
+        List<Edge> edges = node.role() == Role.SERVER
+                ? List.of(Edge.hard(before, "learner"))
                 : List.of(Edge.hard(before, "api"), Edge.hard(StepIds.facts(node), "facts"));
-        return new StepInfo(SnapshotIds.rejoin(node), SnapshotIds.COMPONENT, node.name(), edges, service.locks(),
-                Patience.upTo(Duration.ofMinutes(8), Duration.ofSeconds(30), "Node " + node.name() + " of " + spec.name()));
+        return new StepInfo(
+                SnapshotIds.rejoin(node),
+                SnapshotIds.COMPONENT,
+                node.name(),
+                edges,
+                service.locks(),
+                Patience.upTo(
+                        Duration.ofMinutes(8), Duration.ofSeconds(30), "Node " + node.name() + " of " + spec.name()));
     }
 
     /** The snapshot's Nodes may say Ready of servers that have not joined yet: each is asked itself. */
@@ -58,9 +65,12 @@ final class RejoinStep implements Step {
         if (FindSnapshotStep.bare(node, context)) {
             return Probe.satisfied("without k3s, joins by a repair");
         }
-        Optional<String> missing = outdated(context) ? Optional.of(K3sPaths.CONFIG + " has other addresses") : service.missing(context);
-        return missing.<Probe>map(why -> Probe.needed(why, new Change(Change.Verb.JOIN, service.unit() + ".service", node.name())))
-                .orElseGet(() -> Probe.satisfied(node.role() == Role.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True"));
+        Optional<String> missing =
+                outdated(context) ? Optional.of(K3sPaths.CONFIG + " has other addresses") : service.missing(context);
+        return missing.<Probe>map(why ->
+                        Probe.needed(why, new Change(Change.Verb.JOIN, service.unit() + ".service", node.name())))
+                .orElseGet(() ->
+                        Probe.satisfied(node.role() == Role.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True"));
     }
 
     @Override
@@ -76,7 +86,10 @@ final class RejoinStep implements Step {
         }
     }
 
-    /** An agent goes on looking for the cluster where it was; a server got its configuration when its data was put aside. */
+    /**
+     * An agent goes on looking for the cluster where it was; a server got its configuration when its data was put
+     * aside.
+     */
     private boolean outdated(StepContext context) throws ProblemException, InterruptedException {
         return node.role() == Role.AGENT && !ServerConfig.configured(spec, node, ports.shell(node), context);
     }

@@ -25,10 +25,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** Makes the server that has the snapshot the only member of the cluster, with the snapshot's content. k3s puts what was there aside. */
+/**
+ * Makes the server that has the snapshot the only member of the cluster, with the snapshot's content. k3s puts what was
+ * there aside.
+ */
 final class ResetStep implements Step {
     /** On a file system that is gone with the power: it has the token. */
     private static final String CONFIG = "/run/hearth/reset.yaml";
+
     private final ClusterSpec spec;
     private final String snapshot;
     private final List<Edge> edges;
@@ -43,16 +47,28 @@ final class ResetStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(SnapshotIds.RESET, SnapshotIds.COMPONENT,
-                new Patience("k3s server --cluster-reset", Duration.ofSeconds(1), Duration.ofSeconds(30), Duration.ofMinutes(2), 3), edges);
+        return NodeStepInfo.onCluster(
+                SnapshotIds.RESET,
+                SnapshotIds.COMPONENT,
+                new Patience(
+                        "k3s server --cluster-reset",
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(30),
+                        Duration.ofMinutes(2),
+                        3),
+                edges);
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         NodeSpec source = context.require(SnapshotIds.SOURCE);
-        return RestoreMark.on(ports.shell(source)).filter(context.require(SnapshotIds.MARK).restored()::equals).isPresent()
+        return RestoreMark.on(ports.shell(source))
+                        .filter(context.require(SnapshotIds.MARK).restored()::equals)
+                        .isPresent()
                 ? Probe.satisfied(source.name() + " has " + snapshot)
-                : new Probe.Needed(source.name() + " has its own data", List.of(new Change(Change.Verb.CHANGE, "etcd := " + snapshot, source.name())));
+                : new Probe.Needed(
+                        source.name() + " has its own data",
+                        List.of(new Change(Change.Verb.CHANGE, "etcd := " + snapshot, source.name())));
     }
 
     @Override
@@ -63,12 +79,15 @@ final class ResetStep implements Step {
         shell.write(CONFIG, "0600", ServerConfig.alone(spec, source, context).render());
         String file = snapshot.equals(Snapshot.now(source.name())) ? "" : K3sPaths.SNAPSHOTS + "/" + snapshot;
         try {
-            shell.done(SnapshotCommands.reset(CONFIG, file, mark.restored().text(), mark.resetting().text()));
+            shell.done(SnapshotCommands.reset(
+                    CONFIG, file, mark.restored().text(), mark.resetting().text()));
         } catch (ProblemException e) {
             if (e.problem().code() != ProblemCode.COMMAND_FAILED) {
                 throw e;
             }
-            throw Problem.blocking(ProblemCode.SNAPSHOT_REFUSED, Map.of("name", snapshot, "node", source.name())).detail(e.problem().detail()).asException();
+            throw Problem.blocking(ProblemCode.SNAPSHOT_REFUSED, Map.of("name", snapshot, "node", source.name()))
+                    .detail(e.problem().detail())
+                    .asException();
         }
     }
 }

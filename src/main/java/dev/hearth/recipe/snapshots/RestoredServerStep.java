@@ -39,8 +39,14 @@ final class RestoredServerStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(SnapshotIds.RESTORED, SnapshotIds.COMPONENT,
-                Patience.upTo(Duration.ofMinutes(5), Duration.ofSeconds(30), "https://" + spec.firstServer().address() + ":6443/readyz"), edges);
+        return NodeStepInfo.onCluster(
+                SnapshotIds.RESTORED,
+                SnapshotIds.COMPONENT,
+                Patience.upTo(
+                        Duration.ofMinutes(5),
+                        Duration.ofSeconds(30),
+                        "https://" + spec.firstServer().address() + ":6443/readyz"),
+                edges);
     }
 
     @Override
@@ -52,8 +58,10 @@ final class RestoredServerStep implements Step {
         if (!state.running() || !state.enabled() || kubeconfig.isEmpty()) {
             return Probe.needed("k3s " + state, new Change(Change.Verb.START, "k3s.service", source.name()));
         }
-        String version = ports.apis().open(source.address().toString(), kubeconfig.get()).version();
-        return new Probe.Satisfied(Outputs.of(Keys.KUBECONFIG, kubeconfig.get()), source.name() + ", readyz " + version);
+        String version =
+                ports.apis().open(source.address().toString(), kubeconfig.get()).version();
+        return new Probe.Satisfied(
+                Outputs.of(Keys.KUBECONFIG, kubeconfig.get()), source.name() + ", readyz " + version);
     }
 
     @Override

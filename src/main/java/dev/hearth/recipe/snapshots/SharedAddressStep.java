@@ -26,8 +26,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sees that the restored server announces the address by which the others join: kube-vip has the one from before. The release stays as it is, so that
- * nothing has to be fetched. The server's pod is deleted: the others' are on machines that do not run yet, and the DaemonSet replaces one at a time.
+ * Sees that the restored server announces the address by which the others join: kube-vip has the one from before. The
+ * release stays as it is, so that nothing has to be fetched. The server's pod is deleted: the others' are on machines
+ * that do not run yet, and the DaemonSet replaces one at a time.
  */
 final class SharedAddressStep implements Step {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -41,7 +42,9 @@ final class SharedAddressStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(SnapshotIds.ADDRESS, SnapshotIds.COMPONENT,
+        return NodeStepInfo.onCluster(
+                SnapshotIds.ADDRESS,
+                SnapshotIds.COMPONENT,
                 Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(5), LiveKubeVip.DAEMON_SET.toString()),
                 List.of(Edge.hard(SnapshotIds.RESTORED, "api")));
     }
@@ -50,8 +53,12 @@ final class SharedAddressStep implements Step {
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Probe announced = announced(context);
-        boolean silent = context.acted() && announced instanceof Probe.Satisfied && ports.network().api(spec.addresses().vip(), PATIENCE)
-                .filter(Network.ApiAnswer::pong).isEmpty();
+        boolean silent = context.acted()
+                && announced instanceof Probe.Satisfied
+                && ports.network()
+                        .api(spec.addresses().vip(), PATIENCE)
+                        .filter(Network.ApiAnswer::pong)
+                        .isEmpty();
         return silent ? Probe.needed(spec.addresses().vip() + " silent") : announced;
     }
 
@@ -59,10 +66,14 @@ final class SharedAddressStep implements Step {
         return AnyServer.ask(spec, ports, context, api -> {
             Optional<LiveObject> kubeVip = api.objects().get(LiveKubeVip.DAEMON_SET);
             List<LiveObject> old = old(api, context);
-            if (old.isEmpty() && kubeVip.filter(found -> differs(found, "spec", "template", "spec", "containers")).isEmpty()) {
-                return Probe.satisfied(spec.addresses().vip() + (kubeVip.isPresent() ? " as planned" : ", no kube-vip"));
+            if (old.isEmpty()
+                    && kubeVip.filter(found -> differs(found, "spec", "template", "spec", "containers"))
+                            .isEmpty()) {
+                return Probe.satisfied(
+                        spec.addresses().vip() + (kubeVip.isPresent() ? " as planned" : ", no kube-vip"));
             }
-            return Probe.needed("kube-vip has another address than " + spec.addresses().vip(),
+            return Probe.needed(
+                    "kube-vip has another address than " + spec.addresses().vip(),
                     new Change(Change.Verb.CHANGE, LiveKubeVip.DAEMON_SET.toString(), "cluster"));
         });
     }
@@ -83,22 +94,34 @@ final class SharedAddressStep implements Step {
     }
 
     private List<Manifest> planned(LiveObject there, StepContext context) {
-        LiveObject container = there.items("spec", "template", "spec", "containers").getFirst();
-        Releases.KubeVip release = new Releases.KubeVip(there.texts("metadata", "labels").getOrDefault("app.kubernetes.io/version", ""),
+        LiveObject container =
+                there.items("spec", "template", "spec", "containers").getFirst();
+        Releases.KubeVip release = new Releases.KubeVip(
+                there.texts("metadata", "labels").getOrDefault("app.kubernetes.io/version", ""),
                 container.text("image").orElseThrow());
-        return KubeVip.manifests(spec.addresses().vip(), LiveKubeVip.setting(container, "vip_interface").orElse(null), release,
+        return KubeVip.manifests(
+                spec.addresses().vip(),
+                LiveKubeVip.setting(container, "vip_interface").orElse(null),
+                release,
                 EtcdTiming.of(spec, context).kubeVip());
     }
 
     /** Pods on the restored server that announce another address. */
     private List<LiveObject> old(ClusterApi api, StepContext context) throws ProblemException, InterruptedException {
         String source = context.require(SnapshotIds.SOURCE).name();
-        return api.objects().list("v1", "Pod", KubeVip.NAMESPACE, "app.kubernetes.io/name=" + KubeVip.DAEMON_SET).stream()
-                .filter(pod -> pod.text("spec", "nodeName").filter(source::equals).isPresent() && differs(pod, "spec", "containers")).toList();
+        return api
+                .objects()
+                .list("v1", "Pod", KubeVip.NAMESPACE, "app.kubernetes.io/name=" + KubeVip.DAEMON_SET)
+                .stream()
+                .filter(pod ->
+                        pod.text("spec", "nodeName").filter(source::equals).isPresent()
+                                && differs(pod, "spec", "containers"))
+                .toList();
     }
 
     private boolean differs(LiveObject object, String... containers) {
-        return object.items(containers).stream().flatMap(container -> LiveKubeVip.setting(container, "address").stream())
+        return object.items(containers).stream()
+                .flatMap(container -> LiveKubeVip.setting(container, "address").stream())
                 .anyMatch(address -> !address.equals(spec.addresses().vip().toString()));
     }
 }

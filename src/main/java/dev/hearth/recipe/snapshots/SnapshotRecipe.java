@@ -31,8 +31,9 @@ public final class SnapshotRecipe {
     private SnapshotRecipe() {}
 
     /**
-     * Looks on all servers; a server that cannot be looked at hides none of the others'. What a server has now is among them where the cluster does
-     * not answer, the newest that there is then, and as long as a restore to it has not ended.
+     * Looks on all servers; a server that cannot be looked at hides none of the others'. What a server has now is among
+     * them where the cluster does not answer, the newest that there is then, and as long as a restore to it has not
+     * ended.
      */
     public static Snapshots list(ClusterSpec spec, Ports ports) throws InterruptedException {
         List<Snapshot> found = new ArrayList<>();
@@ -46,7 +47,11 @@ public final class SnapshotRecipe {
                 unseen.put(server.name(), e.problem());
             }
         }
-        if (answers(spec.servers().stream().filter(server -> !unseen.containsKey(server.name())).toList(), ports)) {
+        if (answers(
+                spec.servers().stream()
+                        .filter(server -> !unseen.containsKey(server.name()))
+                        .toList(),
+                ports)) {
             found.removeIf(each -> each.by() == Snapshot.By.NOW && !begun.contains(each.name()));
         }
         found.sort(Comparator.comparing(Snapshot::made).reversed());
@@ -58,7 +63,9 @@ public final class SnapshotRecipe {
             try {
                 Optional<Secret> kubeconfig = ports.shell(server).kubeconfig();
                 if (kubeconfig.isPresent()) {
-                    ports.apis().open(server.address().toString(), kubeconfig.get()).version();
+                    ports.apis()
+                            .open(server.address().toString(), kubeconfig.get())
+                            .version();
                     return true;
                 }
             } catch (ProblemException e) {
@@ -78,9 +85,10 @@ public final class SnapshotRecipe {
     }
 
     /**
-     * All servers end, one becomes the cluster with the snapshot's content, the others' data is put aside, and they join it one after the
-     * other (k3s documentation, "Restore a Cluster Using a Snapshot"). Each server keeps a mark of how far it is, so the same plan goes on where it
-     * was cut short. The marks go when the servers are whole: an agent has no old data, and one that is away holds nothing up.
+     * All servers end, one becomes the cluster with the snapshot's content, the others' data is put aside, and they
+     * join it one after the other (k3s documentation, "Restore a Cluster Using a Snapshot"). Each server keeps a mark
+     * of how far it is, so the same plan goes on where it was cut short. The marks go when the servers are whole: an
+     * agent has no old data, and one that is away holds nothing up.
      */
     public static Plan restore(ClusterSpec spec, String name, Ports ports) {
         List<Step> steps = new ArrayList<>();

@@ -32,21 +32,28 @@ final class StopStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onNode(SnapshotIds.stop(node), SnapshotIds.COMPONENT, node,
-                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(5), "systemctl show k3s"), Edge.hard(SnapshotIds.FIND, "snapshot"),
-                        Edge.hard(SnapshotIds.OTHERS, "others"));
+        return NodeStepInfo.onNode(
+                SnapshotIds.stop(node),
+                SnapshotIds.COMPONENT,
+                node,
+                Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(5), "systemctl show k3s"),
+                Edge.hard(SnapshotIds.FIND, "snapshot"),
+                Edge.hard(SnapshotIds.OTHERS, "others"));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         NodeShell shell = ports.shell(node);
         RestoreMark mark = context.require(SnapshotIds.MARK);
-        if (RestoreMark.on(shell).filter(List.of(mark.restored(), mark.cleared())::contains).isPresent()) {
+        if (RestoreMark.on(shell)
+                .filter(List.of(mark.restored(), mark.cleared())::contains)
+                .isPresent()) {
             return Probe.satisfied("was stopped");
         }
         UnitState state = shell.unit(K3sPaths.SERVER_UNIT);
         return state.started() || state.enabled()
-                ? new Probe.Needed("k3s " + state, List.of(new Change(Change.Verb.CHANGE, "k3s.service stopped", node.name())))
+                ? new Probe.Needed(
+                        "k3s " + state, List.of(new Change(Change.Verb.CHANGE, "k3s.service stopped", node.name())))
                 : Probe.satisfied("k3s " + state);
     }
 

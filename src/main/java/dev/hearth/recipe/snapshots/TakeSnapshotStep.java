@@ -37,7 +37,11 @@ public final class TakeSnapshotStep implements Step {
 
     @Override
     public StepInfo info() {
-        return NodeStepInfo.onCluster(ID, SnapshotIds.COMPONENT, Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(3), K3sPaths.SNAPSHOTS), edges);
+        return NodeStepInfo.onCluster(
+                ID,
+                SnapshotIds.COMPONENT,
+                Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(3), K3sPaths.SNAPSHOTS),
+                edges);
     }
 
     @Override
@@ -48,13 +52,21 @@ public final class TakeSnapshotStep implements Step {
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         NodeSpec server = context.require(Keys.STANDING).lead();
-        Optional<Snapshot> there = ports.shell(server).snapshots().stream().filter(found -> found.name().startsWith(name + "-")).findFirst();
-        return there.map(found -> Probe.satisfied(found.name() + " on " + found.node() + ", " + found.bytes() + " bytes"))
-                .orElseGet(() -> Probe.needed("no " + name, new Change(Change.Verb.CREATE, K3sPaths.SNAPSHOTS + "/" + name, server.name())));
+        Optional<Snapshot> there = ports.shell(server).snapshots().stream()
+                .filter(found -> found.name().startsWith(name + "-"))
+                .findFirst();
+        return there.map(found ->
+                        Probe.satisfied(found.name() + " on " + found.node() + ", " + found.bytes() + " bytes"))
+                .orElseGet(() -> Probe.needed(
+                        "no " + name, new Change(Change.Verb.CREATE, K3sPaths.SNAPSHOTS + "/" + name, server.name())));
     }
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
-        ports.shell(context.require(Keys.STANDING).lead()).done(SnapshotCommands.take(name)).stdout().lines().forEach(context::log);
+        ports.shell(context.require(Keys.STANDING).lead())
+                .done(SnapshotCommands.take(name))
+                .stdout()
+                .lines()
+                .forEach(context::log);
     }
 }

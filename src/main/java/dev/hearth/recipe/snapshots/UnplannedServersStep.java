@@ -27,8 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Deletes the Nodes of servers that the snapshot knows and the plan does not: they left after it was taken, are no members of the restored etcd,
- * and kube-vip would wait for a pod on each. Agents that are not in the plan are somebody's, and in nobody's way.
+ * Deletes the Nodes of servers that the snapshot knows and the plan does not: they left after it was taken, are no
+ * members of the restored etcd, and kube-vip would wait for a pod on each. Agents that are not in the plan are
+ * somebody's, and in nobody's way.
  */
 final class UnplannedServersStep implements Step {
     private final ClusterSpec spec;
@@ -44,20 +45,33 @@ final class UnplannedServersStep implements Step {
 
     @Override
     public StepInfo info() {
-        return new StepInfo(SnapshotIds.UNPLANNED, SnapshotIds.COMPONENT, null, List.of(Edge.hard(before, "members")), Set.of(Lock.CLUSTER_MEMBERSHIP),
+        return new StepInfo(
+                SnapshotIds.UNPLANNED,
+                SnapshotIds.COMPONENT,
+                null,
+                List.of(Edge.hard(before, "members")),
+                Set.of(Lock.CLUSTER_MEMBERSHIP),
                 Patience.upTo(Duration.ofMinutes(3), Duration.ofSeconds(2), "Node"));
     }
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         List<String> names = unplanned(context);
-        return names.isEmpty() ? Probe.satisfied("none") : new Probe.Needed(String.join(", ", names),
-                names.stream().flatMap(UnplannedServersStep::objects).map(object -> new Change(Change.Verb.REMOVE, object.toString(), "cluster")).toList());
+        return names.isEmpty()
+                ? Probe.satisfied("none")
+                : new Probe.Needed(
+                        String.join(", ", names),
+                        names.stream()
+                                .flatMap(UnplannedServersStep::objects)
+                                .map(object -> new Change(Change.Verb.REMOVE, object.toString(), "cluster"))
+                                .toList());
     }
 
     @Override
     public void act(StepContext context) throws ProblemException, InterruptedException {
-        for (ObjectRef object : unplanned(context).stream().flatMap(UnplannedServersStep::objects).toList()) {
+        for (ObjectRef object : unplanned(context).stream()
+                .flatMap(UnplannedServersStep::objects)
+                .toList()) {
             context.log("delete " + object);
             AnyServer.ask(spec, ports, context, api -> {
                 api.objects().delete(object);
@@ -73,7 +87,10 @@ final class UnplannedServersStep implements Step {
 
     private List<String> unplanned(StepContext context) throws ProblemException, InterruptedException {
         Set<String> planned = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
-        return AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream().filter(Members::etcd).map(NodeStatus::name)
-                .filter(name -> !planned.contains(name)).toList();
+        return AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream()
+                .filter(Members::etcd)
+                .map(NodeStatus::name)
+                .filter(name -> !planned.contains(name))
+                .toList();
     }
 }

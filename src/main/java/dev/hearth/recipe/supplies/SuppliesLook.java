@@ -36,47 +36,78 @@ public final class SuppliesLook {
     private SuppliesLook() {}
 
     /** @param files that the plan needs, here or not */
-    public static Supplies of(ClusterSpec spec, Releases releases, List<Download> files, Ports ports) throws ProblemException, InterruptedException {
-        List<Supplies.File> known = SideBySide.all(files, file -> new Supplies.File(file, ports.artifacts().expected(file)));
+    public static Supplies of(ClusterSpec spec, Releases releases, List<Download> files, Ports ports)
+            throws ProblemException, InterruptedException {
+        List<Supplies.File> known = SideBySide.all(
+                files, file -> new Supplies.File(file, ports.artifacts().expected(file)));
         int nodes = spec.nodes().size();
-        SortedMap<String, Integer> images = new TreeMap<>(Map.of(releases.kubeVip().image(), spec.servers().size()));
+        SortedMap<String, Integer> images =
+                new TreeMap<>(Map.of(releases.kubeVip().image(), spec.servers().size()));
         boolean more = false;
         if (spec.platform() != null) {
-            releases.others().values().forEach(component -> Optional.ofNullable(component.image()).ifPresent(image -> images.put(image, Math.min(COPIES, nodes))));
+            releases.others()
+                    .values()
+                    .forEach(component -> Optional.ofNullable(component.image())
+                            .ifPresent(image -> images.put(image, Math.min(COPIES, nodes))));
             for (Download manifest : releases.manifests(spec.platform().highAvailability())) {
                 boolean here = ports.artifacts().cached(manifest).isPresent();
                 more |= !here;
                 if (here) {
-                    Images.of(Images.workloads(Upstream.read(ports.artifacts(), manifest), "").stream().map(Documents::content).toList()).pods()
+                    Images.of(Images.workloads(Upstream.read(ports.artifacts(), manifest), "").stream()
+                                    .map(Documents::content)
+                                    .toList())
+                            .pods()
                             .forEach((image, pods) -> images.merge(image, Math.min(pods, nodes), Math::max));
                 }
             }
         }
-        Optional<Long> speed = releases.k3s().binary().values().stream().flatMap(binary -> ports.artifacts().speed(binary).stream()).findFirst();
-        return new Supplies(known, pulls(images, arch(releases, files), spec, ports.artifacts()), more, speed, answer(spec, ports.network()));
+        Optional<Long> speed = releases.k3s().binary().values().stream()
+                .flatMap(binary -> ports.artifacts().speed(binary).stream())
+                .findFirst();
+        return new Supplies(
+                known,
+                pulls(images, arch(releases, files), spec, ports.artifacts()),
+                more,
+                speed,
+                answer(spec, ports.network()));
     }
 
     /** That of the first k3s that is needed: images of one version differ little between processors. */
     private static Arch arch(Releases releases, List<Download> files) {
-        return releases.k3s().binary().entrySet().stream().filter(binary -> files.contains(binary.getValue())).map(Map.Entry::getKey)
-                .min(Comparator.naturalOrder()).orElse(Arch.AMD64);
+        return releases.k3s().binary().entrySet().stream()
+                .filter(binary -> files.contains(binary.getValue()))
+                .map(Map.Entry::getKey)
+                .min(Comparator.naturalOrder())
+                .orElse(Arch.AMD64);
     }
 
-    private static SortedMap<String, List<Supplies.Pull>> pulls(SortedMap<String, Integer> images, Arch arch, ClusterSpec spec, Artifacts artifacts)
+    private static SortedMap<String, List<Supplies.Pull>> pulls(
+            SortedMap<String, Integer> images, Arch arch, ClusterSpec spec, Artifacts artifacts)
             throws ProblemException, InterruptedException {
         SortedMap<String, List<Supplies.Pull>> pulls = new TreeMap<>();
         SideBySide.all(List.copyOf(images.entrySet()), image -> {
-            ImageName name = ImageName.of(image.getKey());
-            return new Supplies.Pull(image.getKey(), image.getValue(),
-                    artifacts.imageSize(name, arch, spec.sources().registries().getOrDefault(name.registry(), List.of())));
-        }).forEach(pull -> pulls.computeIfAbsent(ImageName.of(pull.image()).registry(), registry -> new ArrayList<>()).add(pull));
+                    ImageName name = ImageName.of(image.getKey());
+                    return new Supplies.Pull(
+                            image.getKey(),
+                            image.getValue(),
+                            artifacts.imageSize(
+                                    name, arch, spec.sources().registries().getOrDefault(name.registry(), List.of())));
+                })
+                .forEach(pull -> pulls.computeIfAbsent(
+                                ImageName.of(pull.image()).registry(), registry -> new ArrayList<>())
+                        .add(pull));
         return pulls;
     }
 
     /** The best of a few tries counts for each node, and the slowest node for all; behind a jump host none is asked. */
-    private static Optional<Duration> answer(ClusterSpec spec, Network network) throws ProblemException, InterruptedException {
-        List<NodeSpec> direct = spec.nodes().stream().filter(node -> node.access().jump() == null).toList();
-        return SideBySide.all(direct, node -> best(node, network)).stream().flatMap(Optional::stream).max(Duration::compareTo);
+    private static Optional<Duration> answer(ClusterSpec spec, Network network)
+            throws ProblemException, InterruptedException {
+        List<NodeSpec> direct = spec.nodes().stream()
+                .filter(node -> node.access().jump() == null)
+                .toList();
+        return SideBySide.all(direct, node -> best(node, network)).stream()
+                .flatMap(Optional::stream)
+                .max(Duration::compareTo);
     }
 
     private static Optional<Duration> best(NodeSpec node, Network network) throws InterruptedException {
@@ -87,7 +118,8 @@ public final class SuppliesLook {
                 return best;
             }
             Duration took = Objects.requireNonNullElse(reach.rtt(), PATIENCE);
-            best = Optional.of(best.filter(before -> before.compareTo(took) <= 0).orElse(took));
+            best = Optional.of(
+                    best.filter(before -> before.compareTo(took) <= 0).orElse(took));
         }
         return best;
     }

@@ -18,7 +18,10 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 
-/** The proof from the desktop: the cluster's own wildcard is shown, HTTP is sent on to HTTPS, the security headers are there. */
+/**
+ * The proof from the desktop: the cluster's own wildcard is shown, HTTP is sent on to HTTPS, the security headers are
+ * there.
+ */
 final class HttpsStep implements Step {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private final StepInfo info;
@@ -47,23 +50,29 @@ final class HttpsStep implements Step {
         if (issued.isEmpty()) {
             return Probe.needed(Traefik.CERTIFICATE + " absent");
         }
-        Optional<Network.WebAnswer> plain = ports.network().web(new Network.WebPage(address, host, false, "/"), TIMEOUT);
-        if (plain.filter(answer -> answer.status() == 301 || answer.status() == 308).isEmpty()) {
-            return Probe.needed("http://" + host + "/ " + plain.map(answer -> String.valueOf(answer.status())).orElse("silent"));
+        Optional<Network.WebAnswer> plain =
+                ports.network().web(new Network.WebPage(address, host, false, "/"), TIMEOUT);
+        if (plain.filter(answer -> answer.status() == 301 || answer.status() == 308)
+                .isEmpty()) {
+            return Probe.needed("http://" + host + "/ "
+                    + plain.map(answer -> String.valueOf(answer.status())).orElse("silent"));
         }
-        Optional<Network.WebAnswer> answer = ports.network().web(new Network.WebPage(address, host, true, "/"), TIMEOUT);
+        Optional<Network.WebAnswer> answer =
+                ports.network().web(new Network.WebPage(address, host, true, "/"), TIMEOUT);
         Optional<Network.Shown> shown = answer.flatMap(Network.WebAnswer::certificate);
         if (answer.isEmpty() || shown.isEmpty()) {
             return Probe.needed("https://" + host + "/ silent");
         }
         if (!issued.get().contains(shown.get().base64())) {
-            return Probe.needed("certificate of " + shown.get().issuer() + " for " + shown.get().names());
+            return Probe.needed("certificate of " + shown.get().issuer() + " for "
+                    + shown.get().names());
         }
         if (!answer.get().headers().containsKey("x-content-type-options")) {
             return Probe.needed("https://" + host + "/ " + answer.get().status() + " without security headers");
         }
-        return Probe.satisfied(platform.wildcard() + " by " + shown.get().issuer() + " until " + shown.get().notAfter().toString().substring(0, 10)
-                + ", http to https " + plain.get().status() + ", page " + answer.get().status());
+        return Probe.satisfied(platform.wildcard() + " by " + shown.get().issuer() + " until "
+                + shown.get().notAfter().toString().substring(0, 10) + ", http to https "
+                + plain.get().status() + ", page " + answer.get().status());
     }
 
     @Override
@@ -74,6 +83,8 @@ final class HttpsStep implements Step {
     /** The chain in the Secret, without line breaks, so that the shown certificate can be found in it. */
     private static Optional<String> certificate(LiveObject secret) {
         return secret.text("data", "tls.crt")
-                .map(text -> new String(Base64.getMimeDecoder().decode(text), java.nio.charset.StandardCharsets.US_ASCII).replaceAll("\\s", ""));
+                .map(text -> new String(
+                                Base64.getMimeDecoder().decode(text), java.nio.charset.StandardCharsets.US_ASCII)
+                        .replaceAll("\\s", ""));
     }
 }

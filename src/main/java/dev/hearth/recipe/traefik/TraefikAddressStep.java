@@ -21,8 +21,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The Service has its address, a node announces it to the LAN (another node hears it answer ARP), and the desktop gets through. A
- * Service with an address that nobody announces looks the same in Kubernetes.
+ * The Service has its address, a node announces it to the LAN (another node hears it answer ARP), and the desktop gets
+ * through. A Service with an address that nobody announces looks the same in Kubernetes.
  */
 final class TraefikAddressStep implements Step, Scripted {
     private final StepInfo info;
@@ -44,10 +44,14 @@ final class TraefikAddressStep implements Step, Scripted {
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
         Ipv4 wanted = spec.addresses().traefik();
         ClusterObjects objects = ports.atVip(spec, context).objects();
-        List<String> given = objects.get(Traefik.SERVICE).map(service -> service.items("status", "loadBalancer", "ingress").stream()
-                .flatMap(each -> each.text("ip").stream()).toList()).orElse(List.of());
+        List<String> given = objects.get(Traefik.SERVICE)
+                .map(service -> service.items("status", "loadBalancer", "ingress").stream()
+                        .flatMap(each -> each.text("ip").stream())
+                        .toList())
+                .orElse(List.of());
         if (!given.equals(List.of(wanted.toString()))) {
-            return Probe.needed(Traefik.SERVICE + " address " + (given.isEmpty() ? "pending" : String.join(", ", given)) + events(objects));
+            return Probe.needed(Traefik.SERVICE + " address " + (given.isEmpty() ? "pending" : String.join(", ", given))
+                    + events(objects));
         }
         Network.Reach reach = ports.network().tcp(wanted, 443, Duration.ofSeconds(2));
         if (reach.state() != Network.Reach.State.OPEN) {
@@ -57,12 +61,18 @@ final class TraefikAddressStep implements Step, Scripted {
         if (heard.isEmpty() && spec.nodes().size() > 1) {
             return Probe.needed("nobody answers ARP for " + wanted);
         }
-        return Probe.satisfied(wanted + ":443 open" + heard.map(mac -> ", ARP " + mac).orElse(""));
+        return Probe.satisfied(
+                wanted + ":443 open" + heard.map(mac -> ", ARP " + mac).orElse(""));
     }
 
     @Override
     public void script(Script script) {
-        script.await("Traefik has its address", "has_address", Traefik.SERVICE.namespace(), Traefik.SERVICE.name(), spec.addresses().traefik());
+        script.await(
+                "Traefik has its address",
+                "has_address",
+                Traefik.SERVICE.namespace(),
+                Traefik.SERVICE.name(),
+                spec.addresses().traefik());
     }
 
     @Override
@@ -72,13 +82,21 @@ final class TraefikAddressStep implements Step, Scripted {
 
     /** Of two nodes at least one is not the announcer, and hears it; the announcer itself would listen for a second. */
     private Optional<String> heard(Ipv4 address) throws ProblemException, InterruptedException {
-        return SideBySide.first(spec.nodes().stream().limit(2).toList(), node -> ports.shell(node).neighbour(address));
+        return SideBySide.first(
+                spec.nodes().stream().limit(2).toList(),
+                node -> ports.shell(node).neighbour(address));
     }
 
     /** MetalLB says in events why it gives nothing. */
     private static String events(ClusterObjects objects) throws ProblemException, InterruptedException {
         return objects.list("v1", "Event", Traefik.NAMESPACE, "").stream()
-                .filter(event -> event.text("involvedObject", "kind").filter("Service"::equals).isPresent() && event.text("type").filter("Warning"::equals).isPresent())
-                .map(event -> event.text("message").orElse("")).reduce((first, last) -> last).map(words -> ": " + words).orElse("");
+                .filter(event -> event.text("involvedObject", "kind")
+                                .filter("Service"::equals)
+                                .isPresent()
+                        && event.text("type").filter("Warning"::equals).isPresent())
+                .map(event -> event.text("message").orElse(""))
+                .reduce((first, last) -> last)
+                .map(words -> ": " + words)
+                .orElse("");
     }
 }

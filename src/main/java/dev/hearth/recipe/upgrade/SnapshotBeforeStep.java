@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * A snapshot of the cluster as it was before its first node changed; none when nothing has to. One of an earlier attempt that changed nothing is too
- * old after an hour.
+ * A snapshot of the cluster as it was before its first node changed; none when nothing has to. One of an earlier
+ * attempt that changed nothing is too old after an hour.
  */
 final class SnapshotBeforeStep implements Step {
     static final StepId ID = TakeSnapshotStep.ID;
@@ -54,7 +54,9 @@ final class SnapshotBeforeStep implements Step {
 
     @Override
     public Probe probe(StepContext context) throws ProblemException, InterruptedException {
-        long old = AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream().filter(node -> !node.kubeletVersion().equals(version)).count();
+        long old = AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream()
+                .filter(node -> !node.kubeletVersion().equals(version))
+                .count();
         if (old == 0 && !components) {
             return Probe.satisfied("all nodes " + version);
         }
@@ -68,7 +70,8 @@ final class SnapshotBeforeStep implements Step {
 
     private boolean fresh(StepContext context) throws ProblemException, InterruptedException {
         return ports.shell(context.require(Keys.STANDING).lead()).snapshots().stream()
-                .anyMatch(found -> found.name().startsWith(name + "-") && found.made().plus(FRESH).isAfter(context.now()));
+                .anyMatch(found -> found.name().startsWith(name + "-")
+                        && found.made().plus(FRESH).isAfter(context.now()));
     }
 
     @Override

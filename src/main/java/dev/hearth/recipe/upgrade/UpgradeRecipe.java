@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** From one patch of k3s to a newer one: servers first, agents after them (Kubernetes's version skew policy; docs/facts.md, k3s: ageing). */
+/**
+ * From one patch of k3s to a newer one: servers first, agents after them (Kubernetes's version skew policy;
+ * docs/facts.md, k3s: ageing).
+ */
 public final class UpgradeRecipe {
     static final String COMPONENT = "upgrade";
     static final StepId VERSIONS = StepId.of("cluster/versions");
@@ -25,7 +28,8 @@ public final class UpgradeRecipe {
 
     /** @param components whether more than k3s is to become newer: a repair brings that, behind the same snapshot */
     public static Plan plan(ClusterSpec spec, Releases.K3s k3s, boolean components, Ports ports) {
-        List<NodeSpec> order = Stream.concat(spec.servers().stream(), spec.agents().stream()).toList();
+        List<NodeSpec> order =
+                Stream.concat(spec.servers().stream(), spec.agents().stream()).toList();
         List<Step> steps = new ArrayList<>();
         order.forEach(node -> steps.addAll(ControlPlane.look(spec, node, ports)));
         steps.add(new AccessStep(spec, ports));

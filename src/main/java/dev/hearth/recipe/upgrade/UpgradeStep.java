@@ -29,7 +29,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Replaces the program on one node and starts it anew, with quorum kept; done when the cluster itself sees the new version there, Ready and voting.
+ * Replaces the program on one node and starts it anew, with quorum kept; done when the cluster itself sees the new
+ * version there, Ready and voting.
  */
 final class UpgradeStep implements Step {
     private final ClusterSpec spec;
@@ -51,8 +52,12 @@ final class UpgradeStep implements Step {
 
     @Override
     public StepInfo info() {
-        return new StepInfo(UpgradeRecipe.upgrade(node), UpgradeRecipe.COMPONENT, node.name(),
-                List.of(Edge.hard(StepIds.DOWNLOAD_K3S, "file"), Edge.hard(before, "one-node")), restart.locks(),
+        return new StepInfo(
+                UpgradeRecipe.upgrade(node),
+                UpgradeRecipe.COMPONENT,
+                node.name(),
+                List.of(Edge.hard(StepIds.DOWNLOAD_K3S, "file"), Edge.hard(before, "one-node")),
+                restart.locks(),
                 Patience.upTo(Duration.ofMinutes(10), Duration.ofSeconds(40), "kubeletVersion of Node " + node.name()));
     }
 
@@ -67,13 +72,15 @@ final class UpgradeStep implements Step {
         String running = running(context).orElse("absent");
         if (!there || !running.equals(version)) {
             restart.permit(context);
-            List<Change> changes = new ArrayList<>(there ? List.of() : List.of(new Change(Change.Verb.UPLOAD, K3sPaths.BINARY, node.name())));
+            List<Change> changes = new ArrayList<>(
+                    there ? List.of() : List.of(new Change(Change.Verb.UPLOAD, K3sPaths.BINARY, node.name())));
             changes.add(restart.change());
             return new Probe.Needed("runs " + running, changes);
         }
         // also where an earlier run has done it: with one that did not come back, the next one's turn has not come
         Optional<String> missing = restart.missing(context);
-        return missing.<Probe>map(why -> Probe.needed(why, restart.change())).orElseGet(() -> Probe.satisfied("runs " + version));
+        return missing.<Probe>map(why -> Probe.needed(why, restart.change()))
+                .orElseGet(() -> Probe.satisfied("runs " + version));
     }
 
     /** Uploading ends with a rename: at every moment the file is the old program or the new one. */
@@ -88,15 +95,20 @@ final class UpgradeStep implements Step {
     }
 
     private boolean there(NodeShell shell, StepContext context) throws ProblemException, InterruptedException {
-        return shell.sum(K3sPaths.BINARY).filter(binary(context).sha256()::equals).isPresent();
+        return shell.sum(K3sPaths.BINARY)
+                .filter(binary(context).sha256()::equals)
+                .isPresent();
     }
 
     private Optional<String> running(StepContext context) throws ProblemException, InterruptedException {
-        return AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream().filter(found -> found.name().equals(node.name()))
-                .map(NodeStatus::kubeletVersion).findFirst();
+        return AnyServer.ask(spec, ports, context, ClusterApi::nodes).stream()
+                .filter(found -> found.name().equals(node.name()))
+                .map(NodeStatus::kubeletVersion)
+                .findFirst();
     }
 
     private Artifacts.Fetched binary(StepContext context) {
-        return context.require(Keys.binary(context.require(Keys.facts(node.name())).arch().orElseThrow()));
+        return context.require(
+                Keys.binary(context.require(Keys.facts(node.name())).arch().orElseThrow()));
     }
 }

@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Whether the way from what runs to what is planned is one that Hearth goes: newer patches of the same minor, on every node of the cluster. */
+/**
+ * Whether the way from what runs to what is planned is one that Hearth goes: newer patches of the same minor, on every
+ * node of the cluster.
+ */
 final class VersionsStep implements Step {
     private final ClusterSpec spec;
     private final String version;
@@ -41,8 +44,11 @@ final class VersionsStep implements Step {
     public StepInfo info() {
         List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.ACCESS, "api")));
         spec.nodes().forEach(node -> edges.add(Edge.hard(StepIds.facts(node), "facts")));
-        return NodeStepInfo.onCluster(UpgradeRecipe.VERSIONS, UpgradeRecipe.COMPONENT,
-                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(1), "kubeletVersion"), edges);
+        return NodeStepInfo.onCluster(
+                UpgradeRecipe.VERSIONS,
+                UpgradeRecipe.COMPONENT,
+                Patience.upTo(Duration.ofSeconds(30), Duration.ofSeconds(1), "kubeletVersion"),
+                edges);
     }
 
     @Override
@@ -51,10 +57,15 @@ final class VersionsStep implements Step {
         for (NodeStatus node : nodes) {
             Optional<ProblemCode> against = against(node.kubeletVersion());
             if (against.isPresent()) {
-                return new Probe.Impossible(Problem.blocking(against.get(), Map.of("node", node.name(), "found", node.kubeletVersion(), "required", version)));
+                return new Probe.Impossible(Problem.blocking(
+                        against.get(),
+                        Map.of("node", node.name(), "found", node.kubeletVersion(), "required", version)));
             }
         }
-        return Probe.satisfied(nodes.stream().map(node -> node.name() + " " + node.kubeletVersion()).collect(Collectors.joining(", ")) + " -> " + version);
+        return Probe.satisfied(
+                nodes.stream()
+                                .map(node -> node.name() + " " + node.kubeletVersion())
+                                .collect(Collectors.joining(", ")) + " -> " + version);
     }
 
     private Optional<ProblemCode> against(String running) {

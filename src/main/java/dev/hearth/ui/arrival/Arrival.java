@@ -17,8 +17,8 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * A cluster comes to this computer: its machines' keys are confirmed, its plan is kept by its name, and then it is opened. On the window's thread
- * alone.
+ * A cluster comes to this computer: its machines' keys are confirmed, its plan is kept by its name, and then it is
+ * opened. On the window's thread alone.
  */
 public final class Arrival {
     private final PageContext context;
@@ -58,10 +58,14 @@ public final class Arrival {
 
     /** A key that nobody confirms now is asked for again where it is needed. */
     public void keep(ClusterDraft draft, Optional<ClusterSpec> spec) {
-        trust(spec.map(ClusterSpec::nodes).orElse(List.of()), any -> keeping.ask(() -> {
-            context.bench().clusters().arrive(draft, spec.map(complete -> context.clock().instant()));
-            return new Arrived(draft, spec.isPresent());
-        }));
+        trust(
+                spec.map(ClusterSpec::nodes).orElse(List.of()),
+                any -> keeping.ask(() -> {
+                    context.bench()
+                            .clusters()
+                            .arrive(draft, spec.map(complete -> context.clock().instant()));
+                    return new Arrived(draft, spec.isPresent());
+                }));
     }
 
     /** Nothing goes on any more. */

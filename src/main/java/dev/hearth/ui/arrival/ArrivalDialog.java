@@ -46,7 +46,9 @@ public final class ArrivalDialog {
         this.face = face;
         this.texts = texts;
         // Who is asked something does not wait.
-        this.waits = SteadySign.sign(face.way().busyProperty().flatMap(on -> arrival.keys().questionProperty().map(question -> on && question.isEmpty())));
+        this.waits = SteadySign.sign(face.way()
+                .busyProperty()
+                .flatMap(on -> arrival.keys().questionProperty().map(question -> on && question.isEmpty())));
         String words = face.words();
         away = Buttons.of(words + "-cancel", Icon.CANCELLED, texts.get("aftercare.cancel"), cancel);
         back = Buttons.of(words + "-back", Icon.BACK, texts.get("growth.back"), face.way()::back);
@@ -98,8 +100,12 @@ public final class ArrivalDialog {
             return;
         }
         Optional<Region> found = face.found();
-        Stream<Problem> wrong = Stream.of(face.way().problemProperty().getValue(), arrival.problemProperty().getValue()).flatMap(Optional::stream);
-        problems.getChildren().setAll(wrong.map(problem -> new ProblemRow(problem, texts)).toList());
+        Stream<Problem> wrong = Stream.of(
+                        face.way().problemProperty().getValue(),
+                        arrival.problemProperty().getValue())
+                .flatMap(Optional::stream);
+        problems.getChildren()
+                .setAll(wrong.map(problem -> new ProblemRow(problem, texts)).toList());
         problems.setManaged(!problems.getChildren().isEmpty());
         content.setContent(found.orElseGet(face::where));
         content.setFocusTraversable(found.isPresent());

@@ -14,7 +14,10 @@ import javafx.scene.layout.Region;
 
 /** What the dialog of one way shows: first what is asked for, then what was found. */
 public interface Face {
-    /** What ids and text keys begin with: {@code <words>.title}, {@code .ask}, {@code .asking}, {@code .open} and {@code .found}. */
+    /**
+     * What ids and text keys begin with: {@code <words>.title}, {@code .ask}, {@code .asking}, {@code .open} and
+     * {@code .found}.
+     */
     String words();
 
     Icon icon();
@@ -36,7 +39,10 @@ public interface Face {
     /** What a plan that was found lacks; nothing is wrong with what is asked for only after it was opened. */
     static Node question(Problem problem, Texts texts) {
         return problem.code() == ProblemCode.FIELD_EMPTY
-                ? new Fact(Icon.WOULD_CHANGE, "h-accent", ProblemText.of(problem.with("code", "later"), texts).title())
+                ? new Fact(
+                        Icon.WOULD_CHANGE,
+                        "h-accent",
+                        ProblemText.of(problem.with("code", "later"), texts).title())
                 : new ProblemRow(problem, texts);
     }
 }

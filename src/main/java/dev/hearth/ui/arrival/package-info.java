@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Clusters that were not made here: their plan is kept on this computer and opened. Tested with the dialogs that use it, without
- * a toolkit.
+ * Clusters that were not made here: their plan is kept on this computer and opened. Tested with the dialogs that use
+ * it, without a toolkit.
  */
 @NullMarked
 package dev.hearth.ui.arrival;

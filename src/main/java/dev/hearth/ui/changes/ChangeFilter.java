@@ -24,18 +24,27 @@ public record ChangeFilter(String place, String component, String text) {
 
     /** For another plan: a place or a component that it has not is not looked for any longer. */
     public ChangeFilter within(Map<String, Map<String, List<Change>>> changes) {
-        return new ChangeFilter(changes.containsKey(place) ? place : "", changes.values().stream().anyMatch(some -> some.containsKey(component)) ? component : "", text);
+        return new ChangeFilter(
+                changes.containsKey(place) ? place : "",
+                changes.values().stream().anyMatch(some -> some.containsKey(component)) ? component : "",
+                text);
     }
 
     /** @param changes by place, then by component; what is left keeps its order, and nothing empty is left */
-    public Map<String, Map<String, List<Change>>> of(Map<String, Map<String, List<Change>>> changes, ChangeWords words) {
+    public Map<String, Map<String, List<Change>>> of(
+            Map<String, Map<String, List<Change>>> changes, ChangeWords words) {
         Map<String, Map<String, List<Change>>> found = new LinkedHashMap<>();
         changes.forEach((where, byComponent) -> byComponent.forEach((what, all) -> {
             if ((place.isEmpty() || place.equals(where)) && (component.isEmpty() || component.equals(what))) {
                 List<Change> some = all.stream()
                         .filter(change -> text.isBlank()
-                        || says(String.join(" ", words.place(where), words.component(what), words.verb(change.verb()),
-                        words.subject(change)))).toList();
+                                || says(String.join(
+                                        " ",
+                                        words.place(where),
+                                        words.component(what),
+                                        words.verb(change.verb()),
+                                        words.subject(change))))
+                        .toList();
                 if (!some.isEmpty()) {
                     found.computeIfAbsent(where, none -> new LinkedHashMap<>()).put(what, some);
                 }
@@ -46,6 +55,7 @@ public record ChangeFilter(String place, String component, String text) {
 
     private boolean says(String line) {
         String low = line.toLowerCase(Locale.ROOT);
-        return Arrays.stream(text.strip().toLowerCase(Locale.ROOT).split("\\s+")).allMatch(low::contains);
+        return Arrays.stream(text.strip().toLowerCase(Locale.ROOT).split("\\s+"))
+                .allMatch(low::contains);
     }
 }

@@ -23,6 +23,7 @@ import javafx.scene.layout.VBox;
 public final class ChangeRows {
     /** Of the style class h-small, in pixels. */
     private static final double SMALL = 12;
+
     private static final double USUAL = 14;
 
     private final ChangeWords words;
@@ -32,13 +33,22 @@ public final class ChangeRows {
     /** @param plan whose components stand in one column */
     public ChangeRows(Plan plan, Texts texts) {
         this.words = new ChangeWords(texts);
-        this.width = Ruler.widest(plan.steps().stream().map(step -> words.component(step.info().component())).distinct().toList(), Fonts.TEXT, SMALL);
-        this.verbs = Ruler.widest(Arrays.stream(Change.Verb.values()).map(words::verb).toList(), Fonts.MEDIUM, USUAL);
+        this.width = Ruler.widest(
+                plan.steps().stream()
+                        .map(step -> words.component(step.info().component()))
+                        .distinct()
+                        .toList(),
+                Fonts.TEXT,
+                SMALL);
+        this.verbs = Ruler.widest(
+                Arrays.stream(Change.Verb.values()).map(words::verb).toList(), Fonts.MEDIUM, USUAL);
     }
 
     /** One for each place. */
     public List<Node> of(Dry dry) {
-        return dry.changes().entrySet().stream().map(each -> place(each.getKey(), each.getValue())).toList();
+        return dry.changes().entrySet().stream()
+                .map(each -> place(each.getKey(), each.getValue()))
+                .toList();
     }
 
     private Node place(String place, Map<String, List<Change>> byComponent) {

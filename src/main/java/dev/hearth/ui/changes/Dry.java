@@ -27,10 +27,15 @@ import java.util.TreeMap;
  * @param changes by place, then by component, in the plan's order
  * @param failed problems of steps that cannot be done; those for want of a secret are at the field where it is entered
  */
-public record Dry(int looked, Map<StepId, String> right, SortedMap<Integer, List<Change>> found, Map<String, Map<String, List<Change>>> changes,
+public record Dry(
+        int looked,
+        Map<StepId, String> right,
+        SortedMap<Integer, List<Change>> found,
+        Map<String, Map<String, List<Change>>> changes,
         Map<StepId, Problem> failed) {
     /** What only a run of this plan puts on a node. */
-    private static final Set<String> BEGINNINGS = Set.of("upload-k3s", "config", "install", "join-server", "join-agent");
+    private static final Set<String> BEGINNINGS =
+            Set.of("upload-k3s", "config", "install", "join-server", "join-agent");
 
     public static Dry begin() {
         return new Dry(0, Map.of(), new TreeMap<>(), Map.of(), Map.of());
@@ -69,8 +74,13 @@ public record Dry(int looked, Map<StepId, String> right, SortedMap<Integer, List
     }
 
     private static Problem placed(Event.StepFailed failed, Prepared prepared) {
-        boolean ofNode = prepared.plan().ordinal(failed.step()).filter(step -> prepared.plan().info(step).node() != null).isPresent();
-        return Withheld.secret(failed.problem()) ? failed.problem().at(Withheld.field(failed.problem(), ofNode)) : failed.problem();
+        boolean ofNode = prepared.plan()
+                .ordinal(failed.step())
+                .filter(step -> prepared.plan().info(step).node() != null)
+                .isPresent();
+        return Withheld.secret(failed.problem())
+                ? failed.problem().at(Withheld.field(failed.problem(), ofNode))
+                : failed.problem();
     }
 
     /** What a step that is right already said; empty while it is not known, and when there is something to do. */
@@ -78,9 +88,14 @@ public record Dry(int looked, Map<StepId, String> right, SortedMap<Integer, List
         return Optional.ofNullable(right.get(StepId.of(step)));
     }
 
-    /** Whether k3s is on some node as this plan puts it there: then it is not the first time that the plan is carried out. */
+    /**
+     * Whether k3s is on some node as this plan puts it there: then it is not the first time that the plan is carried
+     * out.
+     */
     public boolean begun() {
-        return right.keySet().stream().anyMatch(step -> BEGINNINGS.contains(step.value().substring(step.value().indexOf('/') + 1)));
+        return right.keySet().stream()
+                .anyMatch(step ->
+                        BEGINNINGS.contains(step.value().substring(step.value().indexOf('/') + 1)));
     }
 
     /** Whether it is on that node. */
@@ -94,22 +109,34 @@ public record Dry(int looked, Map<StepId, String> right, SortedMap<Integer, List
 
     /** How many there are, by place and component. */
     public static int count(Map<String, Map<String, List<Change>>> changes) {
-        return changes.values().stream().flatMap(byComponent -> byComponent.values().stream()).mapToInt(List::size).sum();
+        return changes.values().stream()
+                .flatMap(byComponent -> byComponent.values().stream())
+                .mapToInt(List::size)
+                .sum();
     }
 
     /** Machines that restart, in the plan's order. */
     public List<String> restarts() {
-        return changes.entrySet().stream().filter(place -> restarts(place.getValue())).map(Map.Entry::getKey).toList();
+        return changes.entrySet().stream()
+                .filter(place -> restarts(place.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
-    /** Only what puts a machine right restarts the machine; other restarts are of a service, and stand there by its name. */
+    /**
+     * Only what puts a machine right restarts the machine; other restarts are of a service, and stand there by its
+     * name.
+     */
     public static boolean restarts(Map<String, List<Change>> byComponent) {
-        return byComponent.getOrDefault("nodes", List.of()).stream().anyMatch(change -> change.verb() == Change.Verb.RESTART);
+        return byComponent.getOrDefault("nodes", List.of()).stream()
+                .anyMatch(change -> change.verb() == Change.Verb.RESTART);
     }
 
     /** Those at one place. */
     public List<Change> at(String place) {
-        return changes.getOrDefault(place, Map.of()).values().stream().flatMap(List::stream).toList();
+        return changes.getOrDefault(place, Map.of()).values().stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** How many there are at one place. */
@@ -117,23 +144,31 @@ public record Dry(int looked, Map<StepId, String> right, SortedMap<Integer, List
         return at(place).size();
     }
 
-    /** Steps are looked at in any order; they are shown in the plan's: this computer, the nodes, the cluster, and each by what comes first. */
+    /**
+     * Steps are looked at in any order; they are shown in the plan's: this computer, the nodes, the cluster, and each
+     * by what comes first.
+     */
     private Dry more(Prepared prepared, Event.OfStep event, List<Change> changed) {
         SortedMap<Integer, List<Change>> all = new TreeMap<>(found);
         prepared.plan().ordinal(event.step()).ifPresent(step -> all.put(step, changed));
         Map<String, Map<String, List<Change>>> arranged = new LinkedHashMap<>();
         arranged.put("desktop", new LinkedHashMap<>());
         prepared.spec().nodes().forEach(node -> arranged.put(node.name(), new LinkedHashMap<>()));
-        all.forEach((step, changes) -> changes.forEach(change -> arranged.computeIfAbsent(change.place(), place -> new LinkedHashMap<>())
-                .merge(prepared.plan().info(step).component(), List.of(change), Dry::both)));
+        all.forEach((step, changes) ->
+                changes.forEach(change -> arranged.computeIfAbsent(change.place(), place -> new LinkedHashMap<>())
+                        .merge(prepared.plan().info(step).component(), List.of(change), Dry::both)));
         arranged.values().removeIf(Map::isEmpty);
         return new Dry(looked + 1, right, all, arranged, failed);
     }
 
     /** Names of the files that will be downloaded. */
     public List<String> downloads() {
-        return changes.values().stream().flatMap(byComponent -> byComponent.values().stream()).flatMap(List::stream)
-                .filter(change -> change.verb() == Change.Verb.DOWNLOAD).map(Change::subject).toList();
+        return changes.values().stream()
+                .flatMap(byComponent -> byComponent.values().stream())
+                .flatMap(List::stream)
+                .filter(change -> change.verb() == Change.Verb.DOWNLOAD)
+                .map(Change::subject)
+                .toList();
     }
 
     private static List<Change> both(List<Change> some, List<Change> more) {

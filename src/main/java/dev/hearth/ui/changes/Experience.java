@@ -34,7 +34,10 @@ public final class Experience {
 
     private static PastRuns others(Workbench bench, String own) throws ProblemException {
         List<Entry> entries = new ArrayList<>();
-        for (ClusterStore.Saved saved : bench.clusters().list().stream().filter(some -> some.builtAt().isPresent() && !some.name().equals(own)).limit(OTHERS).toList()) {
+        for (ClusterStore.Saved saved : bench.clusters().list().stream()
+                .filter(some -> some.builtAt().isPresent() && !some.name().equals(own))
+                .limit(OTHERS)
+                .toList()) {
             entries.addAll(bench.past(saved.name()));
         }
         return PastRuns.of(entries);

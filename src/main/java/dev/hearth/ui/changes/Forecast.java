@@ -27,13 +27,18 @@ import java.util.stream.IntStream;
 public record Forecast(Span all, Span outside, int steps, int known, int runs) {
     /** Bytes a second of a slow and of a quick line at home: 10 and 200 Mbit/s. */
     static final long SLOW = 1_250_000;
+
     static final long QUICK = 25_000_000;
 
     /** How often a step asks something of a machine and waits for it: to look, to act, and to look again. */
     private static final int ANSWERS = 10;
 
-    /** In tenths of what is usual: three servers in the lab took 5 and certificates 14, and a slow card takes longer than the lab. */
+    /**
+     * In tenths of what is usual: three servers in the lab took 5 and certificates 14, and a slow card takes longer
+     * than the lab.
+     */
     private static final int QUICKLY = 5;
+
     private static final int SLOWLY = 18;
     private static final Set<String> OUTSIDE = Set.of(BudgetText.STEP, BudgetText.TRIAL, BudgetText.REHEARSAL);
 
@@ -43,7 +48,9 @@ public record Forecast(Span all, Span outside, int steps, int known, int runs) {
 
         /** In tenths. */
         private static Span around(Duration time, int least, int most) {
-            return new Span(time.multipliedBy(least).dividedBy(10), time.multipliedBy(most).dividedBy(10));
+            return new Span(
+                    time.multipliedBy(least).dividedBy(10),
+                    time.multipliedBy(most).dividedBy(10));
         }
 
         private Span upTo(Duration more) {
@@ -58,10 +65,13 @@ public record Forecast(Span all, Span outside, int steps, int known, int runs) {
     /** @param supplies empty while they are not known */
     public static Forecast of(Prepared prepared, Dry dry, Optional<Supplies> supplies) {
         Plan plan = prepared.plan();
-        int[] steps = IntStream.range(0, plan.size()).filter(step -> !dry.right().containsKey(plan.info(step).id())).toArray();
+        int[] steps = IntStream.range(0, plan.size())
+                .filter(step -> !dry.right().containsKey(plan.info(step).id()))
+                .toArray();
         Span[] spans = new Span[plan.size()];
         Span[] home = new Span[plan.size()];
-        boolean asks = prepared.spec().platform() != null && prepared.spec().platform().certificates() instanceof CertificateSource.Acme;
+        boolean asks = prepared.spec().platform() != null
+                && prepared.spec().platform().certificates() instanceof CertificateSource.Acme;
         Arrays.fill(spans, Span.NOTHING);
         Arrays.fill(home, Span.NOTHING);
         for (int step : steps) {
@@ -71,10 +81,18 @@ public record Forecast(Span all, Span outside, int steps, int known, int runs) {
         Span all = longest(plan, spans);
         Span alone = longest(plan, home);
         Span outside = new Span(all.least().minus(alone.least()), all.most().minus(alone.most()));
-        int known = (int) IntStream.of(steps).filter(step -> plan.past(step).isPresent()).count();
-        int runs = IntStream.of(steps).mapToObj(plan::past).flatMap(Optional::stream).mapToInt(Past::runs).max().orElse(0);
+        int known = (int)
+                IntStream.of(steps).filter(step -> plan.past(step).isPresent()).count();
+        int runs = IntStream.of(steps)
+                .mapToObj(plan::past)
+                .flatMap(Optional::stream)
+                .mapToInt(Past::runs)
+                .max()
+                .orElse(0);
         // Earlier runs have pulled their images, and took the longer for it.
-        Span pulled = steps.length > 0 && runs == 0 ? supplies.map(Forecast::pulls).map(all::upTo).orElse(all) : all;
+        Span pulled = steps.length > 0 && runs == 0
+                ? supplies.map(Forecast::pulls).map(all::upTo).orElse(all)
+                : all;
         return new Forecast(pulled, outside, steps.length, known, runs);
     }
 
@@ -86,12 +104,14 @@ public record Forecast(Span all, Span outside, int steps, int known, int runs) {
     private static Span span(StepInfo info, Optional<Past> past, Optional<Supplies> supplies) {
         boolean downloads = info.node() == null && info.component().equals("downloads");
         Optional<Supplies> told = supplies.filter(known -> downloads && known.measured() && known.bytes() > 0);
-        Optional<Span> measured = told.flatMap(known -> known.speed().map(speed -> Span.around(seconds(known.bytes(), speed), 8, 15)));
-        return measured
-                .or(() -> past.map(took -> new Span(took.least(), took.most())))
+        Optional<Span> measured =
+                told.flatMap(known -> known.speed().map(speed -> Span.around(seconds(known.bytes(), speed), 8, 15)));
+        return measured.or(() -> past.map(took -> new Span(took.least(), took.most())))
                 .or(() -> told.map(known -> new Span(seconds(known.bytes(), QUICK), seconds(known.bytes(), SLOW))))
                 .orElseGet(() -> Span.around(info.usually(), QUICKLY, SLOWLY)
-                        .later(supplies.flatMap(Supplies::answer).map(answer -> answer.multipliedBy(ANSWERS)).orElse(Duration.ZERO)));
+                        .later(supplies.flatMap(Supplies::answer)
+                                .map(answer -> answer.multipliedBy(ANSWERS))
+                                .orElse(Duration.ZERO)));
     }
 
     /** How long the nodes' images take at most: steps are reckoned as on lines that are quick enough for them. */

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
-/** A dry run in the background, one at a time: what an older one still tells is not heard. Used on the window's thread alone. */
+/**
+ * A dry run in the background, one at a time: what an older one still tells is not heard. Used on the window's thread
+ * alone.
+ */
 public final class Looking {
     private final Workbench bench;
     private final Executor background;
@@ -74,11 +77,15 @@ public final class Looking {
                 }
             });
             Inbox<Entry> inbox = new Inbox<>();
-            Running started = bench.start(prepared, Event.Mode.DRY_RUN, entry -> {
-                if (inbox.add(entry)) {
-                    ui.execute(() -> heard(mine, prepared, inbox, watcher));
-                }
-            }, line -> {});
+            Running started = bench.start(
+                    prepared,
+                    Event.Mode.DRY_RUN,
+                    entry -> {
+                        if (inbox.add(entry)) {
+                            ui.execute(() -> heard(mine, prepared, inbox, watcher));
+                        }
+                    },
+                    line -> {});
             ui.execute(() -> keep(mine, started));
         } catch (ProblemException e) {
             ui.execute(() -> {
@@ -109,7 +116,8 @@ public final class Looking {
                 running = Optional.empty();
             }
             watcher.heard(prepared, entries);
-            // By way of another thread: from its own, the window's would go on at once, with no time for anything else in between.
+            // By way of another thread: from its own, the window's would go on at once, with no time for anything else
+            // in between.
             background.execute(() -> ui.execute(() -> heard(mine, prepared, inbox, watcher)));
         }
     }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a node need not wait for: steps that only the repository keeps from being looked at, as long as nothing on a node comes after them. A repair
- * does them later.
+ * What a node need not wait for: steps that only the repository keeps from being looked at, as long as nothing on a
+ * node comes after them. A repair does them later.
  *
  * @param steps that failed
  * @param problems why, each once; they block nothing
@@ -23,7 +23,8 @@ public record Postponed(Set<StepId> steps, List<Problem> problems) {
     public static final Postponed NONE = new Postponed(Set.of(), List.of());
     private static final String GIT = "GIT_";
     /** Of the key for the repository, where no node asks for it. */
-    private static final Set<ProblemCode> KEY = Set.of(ProblemCode.SSH_KEY_UNREADABLE, ProblemCode.SSH_PASSPHRASE_MISSING, ProblemCode.SSH_PASSPHRASE_WRONG);
+    private static final Set<ProblemCode> KEY = Set.of(
+            ProblemCode.SSH_KEY_UNREADABLE, ProblemCode.SSH_PASSPHRASE_MISSING, ProblemCode.SSH_PASSPHRASE_WRONG);
 
     public Postponed {
         steps = Set.copyOf(steps);
@@ -36,9 +37,19 @@ public record Postponed(Set<StepId> steps, List<Problem> problems) {
         Set<Problem> problems = new LinkedHashSet<>();
         failed.forEach((step, problem) -> {
             boolean repository = problem.code().name().startsWith(GIT) || KEY.contains(problem.code());
-            if (repository && plan.behind(Set.of(step)).stream().allMatch(later -> plan.ordinal(later).filter(at -> plan.info(at).node() != null).isEmpty())) {
+            if (repository
+                    && plan.behind(Set.of(step)).stream()
+                            .allMatch(later -> plan.ordinal(later)
+                                    .filter(at -> plan.info(at).node() != null)
+                                    .isEmpty())) {
                 steps.add(step);
-                problems.add(new Problem(problem.code(), Severity.SHOULD_FIX, problem.field(), problem.args(), problem.detail(), problem.retry()));
+                problems.add(new Problem(
+                        problem.code(),
+                        Severity.SHOULD_FIX,
+                        problem.field(),
+                        problem.args(),
+                        problem.detail(),
+                        problem.retry()));
             }
         });
         return new Postponed(Set.copyOf(steps), List.copyOf(problems));

@@ -48,13 +48,19 @@ public final class Beside extends Region {
         if (!text.isManaged()) {
             return buttons.prefHeight(width);
         }
-        return fits(width) ? Math.max(text.prefHeight(-1), buttons.prefHeight(line())) : text.prefHeight(width) + buttons.getVgap() + buttons.prefHeight(width);
+        return fits(width)
+                ? Math.max(text.prefHeight(-1), buttons.prefHeight(line()))
+                : text.prefHeight(width) + buttons.getVgap() + buttons.prefHeight(width);
     }
 
     /** Of the buttons in one line; a FlowPane's own answer is the length at which it would like to wrap. */
     private double line() {
-        List<Node> managed = buttons.getChildren().stream().filter(Node::isManaged).toList();
-        return managed.stream().mapToDouble(button -> Math.ceil(button.prefWidth(-1))).sum() + (managed.size() - 1) * buttons.getHgap();
+        List<Node> managed =
+                buttons.getChildren().stream().filter(Node::isManaged).toList();
+        return managed.stream()
+                        .mapToDouble(button -> Math.ceil(button.prefWidth(-1)))
+                        .sum()
+                + (managed.size() - 1) * buttons.getHgap();
     }
 
     private boolean fits(double width) {

@@ -21,14 +21,19 @@ record BlockMove(AddressRange start, Grip grip, Ipv4 grabbed) {
 
     /** Held by an end when it has one that can move alone: the first or last cell of three or more. */
     static BlockMove take(AddressRange block, Ipv4 grabbed) {
-        Grip grip = block.size() < 3 ? Grip.WHOLE
+        Grip grip = block.size() < 3
+                ? Grip.WHOLE
                 : grabbed.equals(block.first()) ? Grip.FIRST : grabbed.equals(block.last()) ? Grip.LAST : Grip.WHOLE;
         return new BlockMove(block, grip, grabbed);
     }
 
-    /** Where the block is with the pointer at {@code pointer}; it never leaves {@code hosts} and never turns inside out. */
+    /**
+     * Where the block is with the pointer at {@code pointer}; it never leaves {@code hosts} and never turns inside out.
+     */
     AddressRange to(Ipv4 pointer, AddressRange hosts) {
-        Ipv4 held = pointer.compareTo(hosts.first()) < 0 ? hosts.first() : pointer.compareTo(hosts.last()) > 0 ? hosts.last() : pointer;
+        Ipv4 held = pointer.compareTo(hosts.first()) < 0
+                ? hosts.first()
+                : pointer.compareTo(hosts.last()) > 0 ? hosts.last() : pointer;
         return switch (grip) {
             case FIRST -> new AddressRange(held.compareTo(start.last()) > 0 ? start.last() : held, start.last());
             case LAST -> new AddressRange(start.first(), held.compareTo(start.first()) < 0 ? start.first() : held);

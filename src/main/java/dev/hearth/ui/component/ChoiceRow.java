@@ -30,8 +30,13 @@ public final class ChoiceRow extends HBox {
         this.otherwise = otherwise;
         this.choices = List.of(choices);
         String name = texts.get("input." + key);
-        pills = new Pills(key.replace('.', '-'), name, this.choices,
-                this.choices.stream().map(choice -> texts.get("input." + key + "." + choice)).toList());
+        pills = new Pills(
+                key.replace('.', '-'),
+                name,
+                this.choices,
+                this.choices.stream()
+                        .map(choice -> texts.get("input." + key + "." + choice))
+                        .toList());
         pills.onChosen(at -> {
             model.textProperty().set(this.choices.get(at));
             model.show();

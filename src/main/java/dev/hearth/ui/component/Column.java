@@ -5,14 +5,16 @@ import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 
 /**
- * A VBox that measures what is in it once a layout. The toolkit asks a column of lines that wrap for its least and for its preferred height, and the
- * column asks each column in it for both again: words four columns deep were measured sixteen times.
+ * A VBox that measures what is in it once a layout. The toolkit asks a column of lines that wrap for its least and for
+ * its preferred height, and the column asks each column in it for both again: words four columns deep were measured
+ * sixteen times.
  */
 public class Column extends VBox {
     private double least;
     private double preferred;
     /** For which width; NaN as long as it was not asked for. */
     private double leastAt = Double.NaN;
+
     private double preferredAt = Double.NaN;
 
     public Column(Node... parts) {

@@ -27,10 +27,14 @@ public final class CopyArea extends Column {
         area.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.TAB && !event.isControlDown()) {
                 event.consume();
-                area.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.TAB, event.isShiftDown(), true, false, false));
+                area.fireEvent(new KeyEvent(
+                        KeyEvent.KEY_PRESSED, "", "", KeyCode.TAB, event.isShiftDown(), true, false, false));
             }
         });
-        HBox head = new HBox(Words.line(name, "h-small", "h-muted"), Words.gap(), CopyText.copying(id + "-copy", name, area::getText, texts));
+        HBox head = new HBox(
+                Words.line(name, "h-small", "h-muted"),
+                Words.gap(),
+                CopyText.copying(id + "-copy", name, area::getText, texts));
         head.setAlignment(Pos.CENTER_LEFT);
         VBox.setVgrow(area, Priority.ALWAYS);
         getChildren().addAll(head, area);

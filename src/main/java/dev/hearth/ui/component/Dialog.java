@@ -18,7 +18,9 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.shape.Rectangle;
 import org.jspecify.annotations.Nullable;
 
-/** A card over the page, which waits behind it: Tab goes round inside, and Escape is the answer that changes nothing. */
+/**
+ * A card over the page, which waits behind it: Tab goes round inside, and Escape is the answer that changes nothing.
+ */
 public final class Dialog extends StackPane {
     private final Overlay place;
     private final Node first;

@@ -11,10 +11,13 @@ import javafx.scene.control.ComboBox;
 import javafx.util.StringConverter;
 import org.jspecify.annotations.Nullable;
 
-/** One of a few, none of them typed; as wide as the longest of them, where the toolkit's own is as wide as it ever was. */
+/**
+ * One of a few, none of them typed; as wide as the longest of them, where the toolkit's own is as wide as it ever was.
+ */
 public final class Dropdown<T> extends ComboBox<T> {
     /** Size of the words, and what is around them, in pixels. */
     private static final double FONT = 14;
+
     private static final double AROUND = 50;
 
     /**
@@ -43,6 +46,11 @@ public final class Dropdown<T> extends ComboBox<T> {
     @Override
     protected double computePrefWidth(double height) {
         Stream<String> choices = getItems().stream().map(getConverter()::toString);
-        return AROUND + Ruler.widest(Stream.concat(Stream.of(Objects.requireNonNullElse(getPromptText(), "")), choices).toList(), Fonts.TEXT, FONT);
+        return AROUND
+                + Ruler.widest(
+                        Stream.concat(Stream.of(Objects.requireNonNullElse(getPromptText(), "")), choices)
+                                .toList(),
+                        Fonts.TEXT,
+                        FONT);
     }
 }

@@ -11,15 +11,17 @@ import javafx.stage.Screen;
 import javafx.stage.Window;
 
 /**
- * A canvas that has a pixel for each of the screen's. The toolkit gives a canvas as many as the finest screen has that is there when it is made,
- * rounded up (OpenJFX, NGCanvas), and stretches that to what the window's screen has: at 150 %, or on a screen that came later, lines and letters are
- * blurred.
+ * A canvas that has a pixel for each of the screen's. The toolkit gives a canvas as many as the finest screen has that
+ * is there when it is made, rounded up (OpenJFX, NGCanvas), and stretches that to what the window's screen has: at 150
+ * %, or on a screen that came later, lines and letters are blurred.
  */
 class FineCanvas extends Region {
     private final Canvas canvas = new Canvas();
     private final Scale stretched = new Scale(1, 1);
     private final double given = Math.ceil(Screen.getScreens().stream()
-            .flatMapToDouble(screen -> DoubleStream.of(screen.getOutputScaleX(), screen.getOutputScaleY())).max().orElse(1));
+            .flatMapToDouble(screen -> DoubleStream.of(screen.getOutputScaleX(), screen.getOutputScaleY()))
+            .max()
+            .orElse(1));
 
     /** Whoever it is in gives it its size. */
     FineCanvas() {

@@ -14,10 +14,17 @@ import javafx.scene.control.ScrollPane;
 public final class InSight {
     private InSight() {}
 
-    /** Scrolls to what has the focus in the window of {@code some}; of a field with what is wrong with it, which stands below. */
+    /**
+     * Scrolls to what has the focus in the window of {@code some}; of a field with what is wrong with it, which stands
+     * below.
+     */
     public static void focused(Node some) {
-        Optional.ofNullable(some.getScene()).map(Scene::getFocusOwner).ifPresent(owner -> bring(
-                Stream.<Node>iterate(owner, Objects::nonNull, Node::getParent).filter(node -> node.getStyleClass().contains("h-field")).findFirst().orElse(owner)));
+        Optional.ofNullable(some.getScene())
+                .map(Scene::getFocusOwner)
+                .ifPresent(owner -> bring(Stream.<Node>iterate(owner, Objects::nonNull, Node::getParent)
+                        .filter(node -> node.getStyleClass().contains("h-field"))
+                        .findFirst()
+                        .orElse(owner)));
     }
 
     /** Of what has no room its beginning is seen. */

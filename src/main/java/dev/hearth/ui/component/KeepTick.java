@@ -10,7 +10,9 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** Whether this cluster's passwords go into the keychain of this computer: the same tick wherever passwords are entered. */
+/**
+ * Whether this cluster's passwords go into the keychain of this computer: the same tick wherever passwords are entered.
+ */
 public final class KeepTick extends HBox {
     /** In pixels. */
     private static final double LEAST = 160;
@@ -25,7 +27,8 @@ public final class KeepTick extends HBox {
         Buttons.says(tick, texts.get("help.keep"));
         tick.setWrapText(true);
         tick.setMinHeight(Region.USE_PREF_SIZE);
-        // A first layout is as narrow as it may be. Lines of a letter or two are work for nothing, and from right to left the toolkit fails at some.
+        // A first layout is as narrow as it may be. Lines of a letter or two are work for nothing, and from right to
+        // left the toolkit fails at some.
         tick.setMinWidth(LEAST);
         note = new ProblemNote("", texts);
         VBox column = new Column(3, tick, note);

@@ -4,7 +4,10 @@ package dev.hearth.ui.component;
 import java.util.OptionalInt;
 import javafx.scene.input.KeyEvent;
 
-/** Where keys lead the cursor of a map: arrows by a cell, Home and End in the row or with Control in the subnet, pages by a window. */
+/**
+ * Where keys lead the cursor of a map: arrows by a cell, Home and End in the row or with Control in the subnet, pages
+ * by a window.
+ */
 final class MapKeys {
     private MapKeys() {}
 

@@ -15,7 +15,9 @@ import javafx.scene.canvas.GraphicsContext;
 import javafx.scene.text.Font;
 import javafx.scene.text.TextAlignment;
 
-/** Draws what is drawn with a pen: cells with numbers, names of rows, and names of blocks that are large enough for one. */
+/**
+ * Draws what is drawn with a pen: cells with numbers, names of rows, and names of blocks that are large enough for one.
+ */
 final class MapPainter {
     private static final double NAME = 11;
     private static final double NUMBER = 15;
@@ -57,7 +59,13 @@ final class MapPainter {
                 double size = Math.clamp(Math.round(place.side() / (numbered ? 6 : 3)), 3, 7);
                 double x = place.x(at) + (place.side() - size) / 2;
                 double y = numbered ? place.y(at) + place.side() - size - 1 : place.y(at) + (place.side() - size) / 2;
-                pen.setFill(colours.colour(free ? MapInk.ANSWERS : map.owner(at).map(owner -> MapInk.of(owner.kind())).orElse(MapInk.FREE).on()));
+                pen.setFill(colours.colour(
+                        free
+                                ? MapInk.ANSWERS
+                                : map.owner(at)
+                                        .map(owner -> MapInk.of(owner.kind()))
+                                        .orElse(MapInk.FREE)
+                                        .on()));
                 pen.fillOval(x, y, size, size);
             }
         }
@@ -78,7 +86,8 @@ final class MapPainter {
         MapInk colour = run.conflict() ? MapInk.CONFLICT : MapColours.of(run);
         double side = place.side();
         double arc = place.gap() > 1 ? 6 : 2;
-        boolean hollow = run.owner().filter(owner -> HOLLOW.contains(owner.kind())).isPresent();
+        boolean hollow =
+                run.owner().filter(owner -> HOLLOW.contains(owner.kind())).isPresent();
         if (hollow) {
             ring(at, 1, MapInk.NETWORK, arc);
         } else {
@@ -97,7 +106,8 @@ final class MapPainter {
     private void ring(int at, double width, MapInk ink, double arc) {
         pen.setStroke(colours.colour(ink));
         pen.setLineWidth(width);
-        pen.strokeRoundRect(place.x(at) + width / 2, place.y(at) + width / 2, place.side() - width, place.side() - width, arc, arc);
+        pen.strokeRoundRect(
+                place.x(at) + width / 2, place.y(at) + width / 2, place.side() - width, place.side() - width, arc, arc);
     }
 
     /** A corner in another colour, for whoever does not see red. */
@@ -134,7 +144,9 @@ final class MapPainter {
         pen.setFont(Font.font(Fonts.TEXT, NAME + 1));
         pen.setTextAlign(TextAlignment.CENTER);
         for (AddressMap.Run run : runs) {
-            run.owner().filter(owner -> rows(run) * place.cell() >= ROW_OF_NAMES).ifPresent(owner -> block(run, name.apply(owner)));
+            run.owner()
+                    .filter(owner -> rows(run) * place.cell() >= ROW_OF_NAMES)
+                    .ifPresent(owner -> block(run, name.apply(owner)));
         }
     }
 
@@ -156,7 +168,9 @@ final class MapPainter {
     }
 
     private int rows(AddressMap.Run run) {
-        int end = Math.min(run.start() + run.length() - place.window().first(), place.window().grid().cells());
+        int end = Math.min(
+                run.start() + run.length() - place.window().first(),
+                place.window().grid().cells());
         return end / place.window().grid().columns() - firstRow(run);
     }
 }

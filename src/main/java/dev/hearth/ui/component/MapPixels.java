@@ -12,12 +12,13 @@ import javafx.scene.image.WritableImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cells that are too many to be drawn one by one: written as pixels into one buffer, which is kept for as long as its size stays. Where
- * owners collide, the owner's colour and that of conflicts alternate.
+ * Cells that are too many to be drawn one by one: written as pixels into one buffer, which is kept for as long as its
+ * size stays. Where owners collide, the owner's colour and that of conflicts alternate.
  */
 final class MapPixels {
     /** A single address is seen at least so large, in pixels, also where a cell is smaller. */
     static final int SMALLEST = 3;
+
     private static final int HATCH = 3;
 
     private int width;
@@ -93,7 +94,8 @@ final class MapPixels {
     private void row(int line, int y, int start) {
         for (int x = 0; x < width; x++) {
             int column = columns[x];
-            pixels[line + x] = column < 0 ? 0 : (x + y) / HATCH % 2 == 0 ? hatched[start + column] : plain[start + column];
+            pixels[line + x] =
+                    column < 0 ? 0 : (x + y) / HATCH % 2 == 0 ? hatched[start + column] : plain[start + column];
         }
     }
 

@@ -17,11 +17,16 @@ record MapPlace(MapWindow window, double left, double top, double cell) {
     private static final double LONG_NAMES = 64;
     /** From these sizes on there is a gap between cells, and a larger one. */
     private static final double GAP = 4;
+
     private static final double WIDE_GAP = 12;
 
     static MapPlace of(MapWindow window, double width, double height) {
         double left = window.large() ? LONG_NAMES : SHORT_NAMES;
-        double room = Math.max(0.5, Math.min((width - left) / window.grid().columns(), (height - 2 * TOP) / window.grid().rows()));
+        double room = Math.max(
+                0.5,
+                Math.min(
+                        (width - left) / window.grid().columns(),
+                        (height - 2 * TOP) / window.grid().rows()));
         return new MapPlace(window, left, TOP, room >= 2 ? Math.floor(Math.min(room, LARGEST_CELL)) : room);
     }
 

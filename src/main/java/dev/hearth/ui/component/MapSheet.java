@@ -55,7 +55,11 @@ final class MapSheet extends Pane {
         painter.answers(answering);
         strip.setVisible(window.large());
         if (strip.isVisible()) {
-            strip.resizeRelocate(now.left() + now.width() + BESIDE - MapStrip.WIDTH, now.top(), MapStrip.WIDTH, now.height() - now.gap());
+            strip.resizeRelocate(
+                    now.left() + now.width() + BESIDE - MapStrip.WIDTH,
+                    now.top(),
+                    MapStrip.WIDTH,
+                    now.height() - now.gap());
             strip.show(runs, window, colours);
         }
     }
@@ -92,6 +96,7 @@ final class MapSheet extends Pane {
 
     /** Whether that is above (-1), among (0) or below (1) the cells. */
     int beyond(double y) {
-        return place.map(now -> y < now.top() ? -1 : y > now.top() + now.height() ? 1 : 0).orElse(0);
+        return place.map(now -> y < now.top() ? -1 : y > now.top() + now.height() ? 1 : 0)
+                .orElse(0);
     }
 }

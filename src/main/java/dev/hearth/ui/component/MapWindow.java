@@ -4,8 +4,8 @@ package dev.hearth.ui.component;
 import dev.hearth.domain.net.Cidr;
 
 /**
- * What of a subnet is seen: addresses that follow each other, as many as a power of two, from the beginning of a row on. So it is one
- * piece also on the strip that shows the whole subnet.
+ * What of a subnet is seen: addresses that follow each other, as many as a power of two, from the beginning of a row
+ * on. So it is one piece also on the strip that shows the whole subnet.
  *
  * @param total how many cells the subnet has
  * @param first the first cell that is seen
@@ -14,6 +14,7 @@ import dev.hearth.domain.net.Cidr;
 record MapWindow(int total, int first, MapGrid grid) {
     /** At closest 2^8 cells are seen, with their numbers. */
     static final int CLOSEST = 8;
+
     private static final int STEP = 2;
 
     static MapWindow whole(Cidr subnet) {

@@ -24,11 +24,16 @@ public final class PathRow extends HBox {
         super(8);
         row = new TextRow(model, key, texts, "h-mono").compact();
         HBox.setHgrow(row, Priority.ALWAYS);
-        choose = Buttons.of(row.input().getId() + "-choose", Icon.OPEN, texts.get("input.choose"), () -> chooser.get().ifPresent(path -> {
-            model.textProperty().set(path.toString());
-            model.show();
-        }));
-        choose.setAccessibleText(texts.get("input." + key) + ": " + texts.get("input.choose").replace("_", ""));
+        choose = Buttons.of(
+                row.input().getId() + "-choose",
+                Icon.OPEN,
+                texts.get("input.choose"),
+                () -> chooser.get().ifPresent(path -> {
+                    model.textProperty().set(path.toString());
+                    model.show();
+                }));
+        choose.setAccessibleText(
+                texts.get("input." + key) + ": " + texts.get("input.choose").replace("_", ""));
         setAlignment(Pos.TOP_LEFT);
         getChildren().addAll(row, choose);
         managedProperty().bind(visibleProperty());

@@ -9,7 +9,9 @@ import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 
-/** A few words side by side of which exactly one is chosen, with the mouse or the arrow keys. Tab comes to them once. */
+/**
+ * A few words side by side of which exactly one is chosen, with the mouse or the arrow keys. Tab comes to them once.
+ */
 public final class Pills extends HBox {
     private final List<ToggleButton> buttons = new ArrayList<>();
     private IntConsumer heard = at -> {};
@@ -39,7 +41,11 @@ public final class Pills extends HBox {
             });
             // Pressed again, it would be chosen no longer.
             button.setOnAction(event -> choose(chosen));
-            button.getStyleClass().add(at == 0 ? Styles.LEFT_PILL : at == choices.size() - 1 ? Styles.RIGHT_PILL : Styles.CENTER_PILL);
+            button.getStyleClass()
+                    .add(
+                            at == 0
+                                    ? Styles.LEFT_PILL
+                                    : at == choices.size() - 1 ? Styles.RIGHT_PILL : Styles.CENTER_PILL);
             buttons.add(button);
         }
         getChildren().addAll(buttons);

@@ -40,7 +40,10 @@ final class ProblemNote extends Label {
         setText(text.map(ProblemText::title).orElse(hint));
         setVisible(!getText().isEmpty());
         setManaged(isVisible());
-        Hint.on(this, text.map(words -> words.found() + "\n" + words.why() + "\n" + words.fix()).orElse(""));
+        Hint.on(
+                this,
+                text.map(words -> words.found() + "\n" + words.why() + "\n" + words.fix())
+                        .orElse(""));
         return text.map(words -> words.title() + ". " + words.fix()).orElse(hint);
     }
 }

@@ -20,9 +20,11 @@ public final class ProblemRow extends HBox {
     public ProblemRow(Problem problem, Texts texts) {
         ProblemText text = ProblemText.of(problem, texts);
         String style = style(problem.severity());
-        column = new Column(3,
+        column = new Column(
+                3,
                 Words.of(text.title(), "h-strong"),
-                Words.of(Words.sentence(text.found()) + " " + texts.get("problem.required", Map.of("required", Words.sentence(text.required())))),
+                Words.of(Words.sentence(text.found()) + " "
+                        + texts.get("problem.required", Map.of("required", Words.sentence(text.required())))),
                 Words.of(text.why(), "h-muted", "h-small"),
                 Words.of(text.fix(), "h-fix"));
         HBox.setHgrow(column, Priority.ALWAYS);

@@ -8,8 +8,8 @@ import javafx.scene.control.skin.ScrollPaneSkin;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scroll pane that keeps no picture of what it shows. The toolkit's own keeps one for each pane that was ever shown (4 bytes a pixel; 50 MB
- * after a walk through the wizard).
+ * A scroll pane that keeps no picture of what it shows. The toolkit's own keeps one for each pane that was ever shown
+ * (4 bytes a pixel; 50 MB after a walk through the wizard).
  */
 public class Scroll extends ScrollPane {
     public Scroll() {}

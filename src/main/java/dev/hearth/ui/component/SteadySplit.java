@@ -7,8 +7,8 @@ import javafx.scene.control.SplitPane;
 import javafx.scene.input.MouseEvent;
 
 /**
- * Parts with dividers that keep their shares whatever sizes the window goes through. The toolkit's own gives each part the
- * same number of pixels at every change of size, so that where the dividers stand depends on the way there.
+ * Parts with dividers that keep their shares whatever sizes the window goes through. The toolkit's own gives each part
+ * the same number of pixels at every change of size, so that where the dividers stand depends on the way there.
  */
 public final class SteadySplit extends SplitPane {
     private double[] shares;
@@ -22,7 +22,8 @@ public final class SteadySplit extends SplitPane {
         setOrientation(orientation);
         setDividerPositions(shares);
         addEventHandler(MouseEvent.MOUSE_RELEASED, released -> {
-            if (released.getTarget() instanceof Node node && node.getStyleClass().contains("split-pane-divider")) {
+            if (released.getTarget() instanceof Node node
+                    && node.getStyleClass().contains("split-pane-divider")) {
                 this.shares = getDividerPositions();
                 chosen = true;
             }

@@ -38,15 +38,17 @@ import javafx.scene.paint.Color;
 import javafx.stage.Window;
 
 /**
- * The addresses of a subnet as cells, coloured by owner. Blocks that the plan decides can be dragged and resized by mouse or
- * keyboard: arrows move the cursor, with Shift the block under it, with Control and Shift its end. A large subnet is seen whole, or a
- * part of it closer.
+ * The addresses of a subnet as cells, coloured by owner. Blocks that the plan decides can be dragged and resized by
+ * mouse or keyboard: arrows move the cursor, with Shift the block under it, with Control and Shift its end. A large
+ * subnet is seen whole, or a part of it closer.
  */
 public final class SubnetMap extends Region {
-    private static final StyleablePropertyFactory<SubnetMap> STYLES = new StyleablePropertyFactory<>(Region.getClassCssMetaData());
+    private static final StyleablePropertyFactory<SubnetMap> STYLES =
+            new StyleablePropertyFactory<>(Region.getClassCssMetaData());
 
     private final Map<MapInk, StyleableProperty<Color>> inks = new EnumMap<>(MapInk.class);
-    private final MapColours colours = new MapColours(ink -> Objects.requireNonNull(inks.get(ink)).getValue());
+    private final MapColours colours =
+            new MapColours(ink -> Objects.requireNonNull(inks.get(ink)).getValue());
     private final MapWords words;
     private final MapSheet sheet;
     private final ReadOnlyStringWrapper description = new ReadOnlyStringWrapper("");
@@ -55,6 +57,7 @@ public final class SubnetMap extends Region {
     private Optional<HeldBlock> held = Optional.empty();
     /** While keys lead what is held, until Shift is let go: whether by an end. */
     private Optional<Boolean> led = Optional.empty();
+
     private BiConsumer<Owner, AddressRange> moved = (owner, range) -> {};
     private Runnable dropped = () -> {};
     private int cursor = -1;
@@ -66,7 +69,8 @@ public final class SubnetMap extends Region {
      * @param runs of the map, kept: they are drawn again and again
      * @param answering cells that answer
      */
-    private record Shown(Claims claims, AddressMap map, List<AddressMap.Run> runs, List<Integer> answering, MapWindow window) {
+    private record Shown(
+            Claims claims, AddressMap map, List<AddressMap.Run> runs, List<Integer> answering, MapWindow window) {
         Shown in(MapWindow other) {
             return new Shown(claims, map, runs, answering, other);
         }
@@ -84,13 +88,16 @@ public final class SubnetMap extends Region {
     public SubnetMap(MapWords words) {
         this.words = words;
         for (MapInk ink : MapInk.values()) {
-            StyleableProperty<Color> colour = STYLES.createStyleableColorProperty(this, ink.name(), ink.property(),
-                    map -> Objects.requireNonNull(map.inks.get(ink)), Color.GRAY);
+            StyleableProperty<Color> colour = STYLES.createStyleableColorProperty(
+                    this, ink.name(), ink.property(), map -> Objects.requireNonNull(map.inks.get(ink)), Color.GRAY);
             // another theme: what is drawn does not change by itself
             ((ObservableValue<?>) colour).subscribe(this::requestLayout);
             inks.put(ink, colour);
         }
-        sheet = new MapSheet(words, colours, first -> shown.ifPresent(some -> look(some.window().from(first))));
+        sheet = new MapSheet(
+                words,
+                colours,
+                first -> shown.ifPresent(some -> look(some.window().from(first))));
         getStyleClass().add("subnet-map");
         getChildren().add(sheet);
         setFocusTraversable(true);
@@ -118,7 +125,10 @@ public final class SubnetMap extends Region {
             mark();
         });
         // What was drawn for another screen would only be stretched.
-        sceneProperty().flatMap(Scene::windowProperty).flatMap(Window::renderScaleXProperty).subscribe(fineness -> requestLayout());
+        sceneProperty()
+                .flatMap(Scene::windowProperty)
+                .flatMap(Window::renderScaleXProperty)
+                .subscribe(fineness -> requestLayout());
     }
 
     /** @param listener hears what a block is dragged to, again and again while it moves */
@@ -138,12 +148,20 @@ public final class SubnetMap extends Region {
      */
     public void show(Optional<Claims> claims, Set<Ipv4> seen) {
         Optional<Shown> before = shown;
-        shown = claims.filter(some -> some.subnet().prefix() >= AddressMap.LARGEST).map(some -> {
-            AddressMap map = AddressMap.of(some);
-            return new Shown(some, map, map.runs(), seen.stream().flatMap(address -> map.cell(address).stream()).toList(),
-                    before.filter(old -> old.map().subnet().equals(some.subnet()))
-                    .map(Shown::window).orElseGet(() -> MapWindow.whole(some.subnet())));
-        });
+        shown = claims.filter(some -> some.subnet().prefix() >= AddressMap.LARGEST)
+                .map(some -> {
+                    AddressMap map = AddressMap.of(some);
+                    return new Shown(
+                            some,
+                            map,
+                            map.runs(),
+                            seen.stream()
+                                    .flatMap(address -> map.cell(address).stream())
+                                    .toList(),
+                            before.filter(old -> old.map().subnet().equals(some.subnet()))
+                                    .map(Shown::window)
+                                    .orElseGet(() -> MapWindow.whole(some.subnet())));
+                });
         cursor = Math.min(cursor, cells() - 1);
         hovered = Math.min(hovered, cells() - 1);
         paint();
@@ -162,7 +180,11 @@ public final class SubnetMap extends Region {
     public void zoom(boolean in) {
         shown.ifPresent(some -> {
             MapWindow window = some.window();
-            look(window.zoomed(in, window.shows(cursor) ? cursor : window.first() + window.grid().cells() / 2));
+            look(window.zoomed(
+                    in,
+                    window.shows(cursor)
+                            ? cursor
+                            : window.first() + window.grid().cells() / 2));
         });
     }
 
@@ -172,7 +194,9 @@ public final class SubnetMap extends Region {
 
     /** Where an address is that is seen, in this map's own pixels. */
     Optional<Point2D> centreOf(Ipv4 address) {
-        return shown.flatMap(some -> some.map().cell(address)).filter(cell -> shown.orElseThrow().window().shows(cell)).flatMap(sheet::centre);
+        return shown.flatMap(some -> some.map().cell(address))
+                .filter(cell -> shown.orElseThrow().window().shows(cell))
+                .flatMap(sheet::centre);
     }
 
     int cellsSeen() {
@@ -186,8 +210,11 @@ public final class SubnetMap extends Region {
     }
 
     private void paint() {
-        shown.ifPresentOrElse(some -> sheet.paint(some.map(), some.runs(), some.answering(), some.window()), sheet::clear);
-        zoom.set(shown.map(some -> new Zoom(!some.window().closest(), !some.window().whole())).orElse(Zoom.NONE));
+        shown.ifPresentOrElse(
+                some -> sheet.paint(some.map(), some.runs(), some.answering(), some.window()), sheet::clear);
+        zoom.set(shown.map(some ->
+                        new Zoom(!some.window().closest(), !some.window().whole()))
+                .orElse(Zoom.NONE));
         mark();
     }
 
@@ -202,7 +229,8 @@ public final class SubnetMap extends Region {
         int at = isFocused() ? cursor : -1;
         int told = hovered >= 0 ? hovered : at;
         description.set(shown.filter(some -> told >= 0)
-                .map(some -> words.cell(some.map().address(told), some.map().owners(told))).orElse(""));
+                .map(some -> words.cell(some.map().address(told), some.map().owners(told)))
+                .orElse(""));
     }
 
     private void look(MapWindow window) {
@@ -213,13 +241,20 @@ public final class SubnetMap extends Region {
     /** Where a cell is smaller than the point that marks its owner, all of the point is the cell. */
     private OptionalInt at(MouseEvent event) {
         OptionalInt there = sheet.at(event.getX(), event.getY());
-        if (there.isEmpty() || shown.isEmpty() || !sheet.points() || shown.get().map().owner(there.getAsInt()).isPresent()) {
+        if (there.isEmpty()
+                || shown.isEmpty()
+                || !sheet.points()
+                || shown.get().map().owner(there.getAsInt()).isPresent()) {
             return there;
         }
         AddressMap map = shown.get().map();
         int columns = shown.get().window().grid().columns();
-        OptionalInt marked = IntStream.of(-1, 1, -columns, columns, -columns - 1, -columns + 1, columns - 1, columns + 1).map(by -> there.getAsInt() + by)
-                .filter(cell -> cell >= 0 && cell < map.size() && map.owner(cell).isPresent()).findFirst();
+        OptionalInt marked = IntStream.of(
+                        -1, 1, -columns, columns, -columns - 1, -columns + 1, columns - 1, columns + 1)
+                .map(by -> there.getAsInt() + by)
+                .filter(cell ->
+                        cell >= 0 && cell < map.size() && map.owner(cell).isPresent())
+                .findFirst();
         return marked.isPresent() ? marked : there;
     }
 
@@ -228,7 +263,9 @@ public final class SubnetMap extends Region {
         led = Optional.empty();
         pressed = sheet.nearest(event.getX(), event.getY());
         OptionalInt cell = at(event);
-        held = cell.isEmpty() ? Optional.empty() : event.isShortcutDown() ? resize(cell.getAsInt()) : hold(cell.getAsInt(), true);
+        held = cell.isEmpty()
+                ? Optional.empty()
+                : event.isShortcutDown() ? resize(cell.getAsInt()) : hold(cell.getAsInt(), true);
         cell.ifPresent(this::moveCursor);
         // A part that scrolls would take the focus.
         event.consume();
@@ -248,7 +285,8 @@ public final class SubnetMap extends Region {
             pressed = -1;
             hovered = -1;
             int beyond = sheet.beyond(event.getY());
-            shown.filter(some -> beyond != 0).ifPresent(some -> look(some.window().scrolled(beyond)));
+            shown.filter(some -> beyond != 0)
+                    .ifPresent(some -> look(some.window().scrolled(beyond)));
             dragTo(sheet.nearest(event.getX(), event.getY()));
         }
     }
@@ -268,11 +306,16 @@ public final class SubnetMap extends Region {
 
     private void hover(OptionalInt cell) {
         hovered = cell.orElse(-1);
-        setCursor(cell.isEmpty() ? Cursor.DEFAULT : hold(cell.getAsInt(), true).map(block -> switch (block.move().grip()) {
-            case WHOLE -> Cursor.MOVE;
-            case FIRST -> Cursor.W_RESIZE;
-            case LAST -> Cursor.E_RESIZE;
-        }).orElse(Cursor.DEFAULT));
+        setCursor(
+                cell.isEmpty()
+                        ? Cursor.DEFAULT
+                        : hold(cell.getAsInt(), true)
+                                .map(block -> switch (block.move().grip()) {
+                                    case WHOLE -> Cursor.MOVE;
+                                    case FIRST -> Cursor.W_RESIZE;
+                                    case LAST -> Cursor.E_RESIZE;
+                                })
+                                .orElse(Cursor.DEFAULT));
         mark();
     }
 
@@ -280,7 +323,8 @@ public final class SubnetMap extends Region {
     private void scroll(ScrollEvent event) {
         shown.filter(some -> some.window().large() && event.getDeltaY() != 0).ifPresent(some -> {
             MapWindow window = some.window();
-            MapWindow next = event.isShortcutDown() ? window.zoomed(event.getDeltaY() > 0, sheet.nearest(event.getX(), event.getY()))
+            MapWindow next = event.isShortcutDown()
+                    ? window.zoomed(event.getDeltaY() > 0, sheet.nearest(event.getX(), event.getY()))
                     : window.scrolled(event.getDeltaY() > 0 ? -1 : 1);
             if (event.isShortcutDown() || !next.equals(window)) {
                 event.consume();

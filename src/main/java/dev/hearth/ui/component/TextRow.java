@@ -29,7 +29,10 @@ public final class TextRow extends HBox {
     private String hint;
     private ProblemNote note;
 
-    /** @param key path of the field in the text bundle, as {@code network.vip}; with hyphens for dots also the control's id */
+    /**
+     * @param key path of the field in the text bundle, as {@code network.vip}; with hyphens for dots also the control's
+     *     id
+     */
     public TextRow(FieldModel model, String key, Texts texts, String... styleClasses) {
         this(new TextField(), model, key, texts, styleClasses);
     }

@@ -19,7 +19,8 @@ import javafx.scene.layout.HBox;
 /** Takes back what was done, and does it again; a text field that is being typed in keeps its own keys for that. */
 public final class UndoButtons extends HBox {
     private static final KeyCombination UNDO = new KeyCodeCombination(KeyCode.Z, KeyCombination.SHORTCUT_DOWN);
-    private static final KeyCombination REDO = new KeyCodeCombination(KeyCode.Z, KeyCombination.SHORTCUT_DOWN, KeyCombination.SHIFT_DOWN);
+    private static final KeyCombination REDO =
+            new KeyCodeCombination(KeyCode.Z, KeyCombination.SHORTCUT_DOWN, KeyCombination.SHIFT_DOWN);
     private static final KeyCombination AGAIN = new KeyCodeCombination(KeyCode.Y, KeyCombination.SHORTCUT_DOWN);
 
     private final History<?> history;
@@ -29,9 +30,22 @@ public final class UndoButtons extends HBox {
         super(2);
         this.history = history;
         setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(
-                button("undo-" + key, Icon.UNDO, texts.get("history.undo"), UNDO, history.undoableProperty(), history::undo),
-                button("redo-" + key, Icon.REDO, texts.get("history.redo"), REDO, history.redoableProperty(), history::redo));
+        getChildren()
+                .addAll(
+                        button(
+                                "undo-" + key,
+                                Icon.UNDO,
+                                texts.get("history.undo"),
+                                UNDO,
+                                history.undoableProperty(),
+                                history::undo),
+                        button(
+                                "redo-" + key,
+                                Icon.REDO,
+                                texts.get("history.redo"),
+                                REDO,
+                                history.redoableProperty(),
+                                history::redo));
     }
 
     /** The keys hold wherever in that part of the window the focus is, unless somebody inside takes them. */
@@ -48,7 +62,8 @@ public final class UndoButtons extends HBox {
         return this;
     }
 
-    private static Button button(String id, Icon icon, String name, KeyCombination keys, ObservableBooleanValue possible, Runnable action) {
+    private static Button button(
+            String id, Icon icon, String name, KeyCombination keys, ObservableBooleanValue possible, Runnable action) {
         Button button = Buttons.icon(id, icon, name, action);
         Hint.on(button, name + " (" + keys.getDisplayText() + ")");
         button.disableProperty().bind(Bindings.not(possible));

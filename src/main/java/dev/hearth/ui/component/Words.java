@@ -36,7 +36,10 @@ public final class Words {
         return directed(node);
     }
 
-    /** Addresses, paths and commands go from left to right in every language; to be asked once a node has its style classes. */
+    /**
+     * Addresses, paths and commands go from left to right in every language; to be asked once a node has its style
+     * classes.
+     */
     static <T extends Node> T directed(T node) {
         if (node.getStyleClass().contains(EXACT)) {
             node.setNodeOrientation(NodeOrientation.LEFT_TO_RIGHT);

@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Saves the draft one second after its last change, away from the window's thread. Never loses a change: what is waiting
- * when the window closes is saved by {@link #flush}. Where it goes is {@link Place}'s matter; what others save there, the draft follows.
+ * Saves the draft one second after its last change, away from the window's thread. Never loses a change: what is
+ * waiting when the window closes is saved by {@link #flush}. Where it goes is {@link Place}'s matter; what others save
+ * there, the draft follows.
  */
 public final class Autosave {
     private static final Duration QUIET = Duration.ofSeconds(1);
@@ -42,7 +43,8 @@ public final class Autosave {
     }
 
     /**
-     * Opens another draft in the model; what waits of the one before is saved first, in its own place. On the window's thread.
+     * Opens another draft in the model; what waits of the one before is saved first, in its own place. On the window's
+     * thread.
      *
      * @param kept what is kept of it; empty for one that is not kept yet
      */
@@ -70,8 +72,8 @@ public final class Autosave {
     }
 
     /**
-     * What the draft that is open now is kept under once all is saved, whatever it is called and whatever is open by then; empty while it
-     * cannot be kept. What is returned blocks as {@link #flush}. On the window's thread.
+     * What the draft that is open now is kept under once all is saved, whatever it is called and whatever is open by
+     * then; empty while it cannot be kept. What is returned blocks as {@link #flush}. On the window's thread.
      */
     Supplier<Optional<String>> keptAs() {
         int number = place.number();
@@ -129,7 +131,9 @@ public final class Autosave {
         Optional<Problem> name = Optional.empty();
         try {
             // A field is left later than its draft is saved: a token may still be in the address.
-            name = place.save(draft.withPlatform(draft.platform().withGit(draft.platform().git().withoutLogin()))).map(problem -> problem.at(NAME));
+            name = place.save(draft.withPlatform(
+                            draft.platform().withGit(draft.platform().git().withoutLogin())))
+                    .map(problem -> problem.at(NAME));
         } catch (ProblemException e) {
             failure = Optional.of(e.problem());
             again(draft);
@@ -141,7 +145,8 @@ public final class Autosave {
                 model.holdName(held);
             }
             // Nobody who merely hears of it has to try what is tried again anyway.
-            heard.accept(result.map(problem -> problem.code() == ProblemCode.STORE_UNWRITABLE ? problem.with("code", "draft") : problem));
+            heard.accept(result.map(problem ->
+                    problem.code() == ProblemCode.STORE_UNWRITABLE ? problem.with("code", "draft") : problem));
         });
         return result;
     }

@@ -29,8 +29,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * The draft as one immutable value that changes as a whole, and what is wrong with it. Pages are lenses on it: going back,
- * opening a plan file and proposing addresses are all the same thing, setting the draft. Used on the window's thread alone.
+ * The draft as one immutable value that changes as a whole, and what is wrong with it. Pages are lenses on it: going
+ * back, opening a plan file and proposing addresses are all the same thing, setting the draft. Used on the window's
+ * thread alone.
  */
 public final class DraftModel {
     private final Function<ClusterDraft, Checked> check;
@@ -101,7 +102,8 @@ public final class DraftModel {
     }
 
     /**
-     * Saves what is not saved yet, or else brings the draft to what others have stored since. May block; the draft follows on the window's thread.
+     * Saves what is not saved yet, or else brings the draft to what others have stored since. May block; the draft
+     * follows on the window's thread.
      *
      * @return whether the draft follows
      * @throws ProblemException STORE_CHANGED when both were changed
@@ -113,17 +115,23 @@ public final class DraftModel {
     /**
      * Before a plan is run.
      *
-     * @throws ProblemException STORE_CHANGED when the plan of the cluster is another one by now: a node that has left would join again
+     * @throws ProblemException STORE_CHANGED when the plan of the cluster is another one by now: a node that has left
+     *     would join again
      */
     public void stillHolds(Prepared plan) throws ProblemException {
         boolean changed = stored.follow(true) || !prepared.get().equals(Optional.of(plan));
         // A removal changes the plan itself, and may go on after that.
         if (changed && plan.errand() != Errand.REMOVAL) {
-            throw Problem.blocking(ProblemCode.STORE_CHANGED, Map.of("found", plan.spec().name(), "code", "old")).asException();
+            throw Problem.blocking(
+                            ProblemCode.STORE_CHANGED,
+                            Map.of("found", plan.spec().name(), "code", "old"))
+                    .asException();
         }
     }
 
-    /** @param told hears what the nodes and all else were and will be, before the draft follows what others have stored */
+    /**
+     * @param told hears what the nodes and all else were and will be, before the draft follows what others have stored
+     */
     public void onFollowing(BiConsumer<ClusterDraft, ClusterDraft> told) {
         replaced.add(told);
     }
@@ -133,7 +141,10 @@ public final class DraftModel {
         open(other);
     }
 
-    /** Why the draft cannot be kept under its name, or empty when it can; nothing is built under a name that it cannot have. */
+    /**
+     * Why the draft cannot be kept under its name, or empty when it can; nothing is built under a name that it cannot
+     * have.
+     */
     public void holdName(Optional<Problem> problem) {
         if (!problem.equals(held)) {
             held = problem;
@@ -144,7 +155,11 @@ public final class DraftModel {
 
     private Checked look(ClusterDraft some) {
         Checked found = check.apply(some);
-        return held.map(problem -> new Checked(null, Stream.concat(found.problems().stream(), Stream.of(problem)).toList())).orElse(found);
+        return held.map(problem -> new Checked(
+                        null,
+                        Stream.concat(found.problems().stream(), Stream.of(problem))
+                                .toList()))
+                .orElse(found);
     }
 
     public void edit(UnaryOperator<ClusterDraft> change) {
@@ -160,20 +175,27 @@ public final class DraftModel {
         return Optional.ofNullable(checked.get().spec());
     }
 
-    /** The machines with their addresses, for who asks no more of them: also while something is open of what will stand on the cluster. */
+    /**
+     * The machines with their addresses, for who asks no more of them: also while something is open of what will stand
+     * on the cluster.
+     */
     public Optional<ClusterSpec> machines() {
-        return spec().or(() -> Optional.ofNullable(check.apply(get().withPlatform(get().platform().withScope("control-plane"))).spec()));
+        return spec().or(() -> Optional.ofNullable(
+                check.apply(get().withPlatform(get().platform().withScope("control-plane")))
+                        .spec()));
     }
 
     /** What is wrong at fields whose path is of that kind. */
     public List<Problem> problems(Predicate<String> path) {
         return checked.get().problems().stream()
-                .filter(problem -> problem.field() != null && path.test(problem.field().path())).toList();
+                .filter(problem ->
+                        problem.field() != null && path.test(problem.field().path()))
+                .toList();
     }
 
     /**
-     * What the world says of fields whose texts alone are fine, as that a key file is missing: shown at the field, and never in
-     * the way of the draft.
+     * What the world says of fields whose texts alone are fine, as that a key file is missing: shown at the field, and
+     * never in the way of the draft.
      *
      * @param source whose word it is; it replaces what the same source said before
      */
@@ -186,7 +208,9 @@ public final class DraftModel {
 
     /** The field was changed: what was said of it was about what stood there before. */
     void untell(Field field) {
-        told.replaceAll((source, problems) -> problems.stream().filter(problem -> !field.equals(problem.field())).toList());
+        told.replaceAll((source, problems) -> problems.stream()
+                .filter(problem -> !field.equals(problem.field()))
+                .toList());
         tellings.set(told.values().stream().flatMap(List::stream).distinct().toList());
     }
 
@@ -196,7 +220,10 @@ public final class DraftModel {
 
     /** Of what was told, that which is about fields of that kind. */
     public ObservableValue<List<Problem>> told(Predicate<String> path) {
-        return tellings.map(all -> all.stream().filter(problem -> problem.field() != null && path.test(problem.field().path())).toList());
+        return tellings.map(all -> all.stream()
+                .filter(problem ->
+                        problem.field() != null && path.test(problem.field().path()))
+                .toList());
     }
 
     /** The plan that Review showed and the user agreed to; empty again as soon as the draft changes. */

@@ -16,8 +16,9 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 /**
- * A lens on one text of the draft, or on a secret beside it. Its problem is shown once the field was left, or when the user
- * wanted to go on; a problem that is shown follows the text while it is mended. What was told of it by others shows at once.
+ * A lens on one text of the draft, or on a secret beside it. Its problem is shown once the field was left, or when the
+ * user wanted to go on; a problem that is shown follows the text while it is mended. What was told of it by others
+ * shows at once.
  */
 public final class FieldModel {
     private final DraftModel model;
@@ -30,7 +31,10 @@ public final class FieldModel {
     private Runnable left = () -> {};
 
     /** @param field where problems of this text are; may change, as with the selected node (then {@link #reread}) */
-    public FieldModel(DraftModel model, Supplier<Field> field, Function<ClusterDraft, String> get,
+    public FieldModel(
+            DraftModel model,
+            Supplier<Field> field,
+            Function<ClusterDraft, String> get,
             BiFunction<ClusterDraft, String, ClusterDraft> set) {
         this.model = model;
         this.field = field;
@@ -48,7 +52,10 @@ public final class FieldModel {
         reread();
     }
 
-    public static FieldModel at(DraftModel model, String path, Function<ClusterDraft, String> get,
+    public static FieldModel at(
+            DraftModel model,
+            String path,
+            Function<ClusterDraft, String> get,
             BiFunction<ClusterDraft, String, ClusterDraft> set) {
         Field field = Field.of(path);
         return new FieldModel(model, () -> field, get, set);
@@ -100,8 +107,10 @@ public final class FieldModel {
 
     private void judge() {
         String path = field.get().path();
-        Optional<Problem> own = shown.get() ? model.problems(path::equals).stream().findFirst() : Optional.empty();
+        Optional<Problem> own =
+                shown.get() ? model.problems(path::equals).stream().findFirst() : Optional.empty();
         problem.set(own.or(() -> model.toldProperty().get().stream()
-                .filter(some -> some.field() != null && some.field().path().equals(path)).findFirst()));
+                .filter(some -> some.field() != null && some.field().path().equals(path))
+                .findFirst()));
     }
 }

@@ -12,8 +12,9 @@ import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 
 /**
- * What a part of the draft was before, step by step. A step is what the user takes for one: a field that was left, a block that
- * was dropped; whoever edits says with {@link #settle} where one ends. Another draft that is opened begins a new history.
+ * What a part of the draft was before, step by step. A step is what the user takes for one: a field that was left, a
+ * block that was dropped; whoever edits says with {@link #settle} where one ends. Another draft that is opened begins a
+ * new history.
  *
  * @param <T> the part, a value
  */

@@ -21,8 +21,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps the passwords of the open cluster in the keychain as long as the user wants it, and reads them when the cluster is opened: what was
- * typed counts more. One thing after the other, in the background; used on the window's thread alone.
+ * Keeps the passwords of the open cluster in the keychain as long as the user wants it, and reads them when the cluster
+ * is opened: what was typed counts more. One thing after the other, in the background; used on the window's thread
+ * alone.
  */
 public final class Keeping {
     /** A locked keychain does not hold the window open. */
@@ -36,11 +37,13 @@ public final class Keeping {
     private final Executor background;
     /** What came from the keychain, and not from the user. */
     private final Set<SecretRef> brought = new HashSet<>();
+
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     /** Empty when it is to be written whatever it is. */
     private Optional<Map<SecretRef, Secret>> written = Optional.empty();
     /** What is kept is not known yet: writing over it would lose what was not typed again. */
     private boolean unread;
+
     private boolean stands;
     private boolean saying;
     private int visit;
@@ -51,7 +54,13 @@ public final class Keeping {
         Runnable of(String cluster) throws ProblemException, InterruptedException;
     }
 
-    public Keeping(Keychain keychain, SecretStore secrets, DraftModel draft, Autosave place, Executor ui, Executor background) {
+    public Keeping(
+            Keychain keychain,
+            SecretStore secrets,
+            DraftModel draft,
+            Autosave place,
+            Executor ui,
+            Executor background) {
         this.keychain = keychain;
         this.secrets = secrets;
         this.draft = draft;
@@ -63,7 +72,10 @@ public final class Keeping {
                 wished(is.wanted());
             }
         });
-        draft.ranProperty().addListener((all, was, is) -> is.flatMap(RunState::outcome).filter(Event.Outcome.READY::equals).ifPresent(any -> delivered()));
+        draft.ranProperty()
+                .addListener((all, was, is) -> is.flatMap(RunState::outcome)
+                        .filter(Event.Outcome.READY::equals)
+                        .ifPresent(any -> delivered()));
     }
 
     /**
@@ -102,7 +114,8 @@ public final class Keeping {
     /** The cluster has all that was typed. */
     private void delivered() {
         stands = true;
-        secrets.typed(SecretRef.dnsCredential()).ifPresent(credential -> secrets.recall(SecretRef.dnsCredential(), credential));
+        secrets.typed(SecretRef.dnsCredential())
+                .ifPresent(credential -> secrets.recall(SecretRef.dnsCredential(), credential));
         settle();
     }
 
@@ -147,25 +160,27 @@ public final class Keeping {
         int mine = visit;
         // A keychain may take its time, and another cluster may be open by then.
         Supplier<Optional<String>> asked = place.keptAs();
-        last = last.thenRunAsync(() -> {
-            Runnable next = () -> {};
-            try {
-                Optional<String> cluster = asked.get();
-                if (cluster.isPresent()) {
-                    next = use.of(cluster.get());
-                }
-            } catch (ProblemException e) {
-                next = () -> say(kept -> kept.said(Optional.of(e.problem())));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            Runnable follows = next;
-            ui.execute(() -> {
-                if (mine == visit) {
-                    follows.run();
-                }
-            });
-        }, background);
+        last = last.thenRunAsync(
+                () -> {
+                    Runnable next = () -> {};
+                    try {
+                        Optional<String> cluster = asked.get();
+                        if (cluster.isPresent()) {
+                            next = use.of(cluster.get());
+                        }
+                    } catch (ProblemException e) {
+                        next = () -> say(kept -> kept.said(Optional.of(e.problem())));
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                    Runnable follows = next;
+                    ui.execute(() -> {
+                        if (mine == visit) {
+                            follows.run();
+                        }
+                    });
+                },
+                background);
     }
 
     private void say(UnaryOperator<Kept> change) {

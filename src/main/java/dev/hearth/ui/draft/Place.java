@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Where the open draft is kept. A draft that gets another name takes its place along; while it cannot have that name it stays
- * where it is, or goes to a free place, so that neither it nor another cluster is lost. Nor is what others store there meanwhile. For
- * several threads.
+ * Where the open draft is kept. A draft that gets another name takes its place along; while it cannot have that name it
+ * stays where it is, or goes to a free place, so that neither it nor another cluster is lost. Nor is what others store
+ * there meanwhile. For several threads.
  */
 final class Place {
     private final ClusterStore store;
@@ -92,7 +92,8 @@ final class Place {
             return Optional.empty();
         }
         if (news().filter(other -> !other.equals(draft)).isPresent()) {
-            throw Problem.blocking(ProblemCode.STORE_CHANGED, Map.of("found", kept.orElse(""))).asException();
+            throw Problem.blocking(ProblemCode.STORE_CHANGED, Map.of("found", kept.orElse("")))
+                    .asException();
         }
         Optional<Problem> held = kept.isEmpty() ? create(draft) : keep(draft, kept.get());
         // A draft that is not where it belongs is tried again with the next save.
@@ -122,7 +123,8 @@ final class Place {
     private Optional<Problem> create(ClusterDraft draft) throws ProblemException {
         Optional<Problem> refused = tryCreate(draft);
         for (int number = 2; kept.isEmpty() && refused.isPresent(); number++) {
-            tryCreate(draft.withName((draft.name().isBlank() ? "unnamed" : draft.name().strip()) + "-" + number));
+            tryCreate(draft.withName(
+                    (draft.name().isBlank() ? "unnamed" : draft.name().strip()) + "-" + number));
         }
         // That a name is missing is said already.
         return refused.filter(any -> !draft.name().isBlank()).map(problem -> problem.with("kept", kept.orElse("")));

@@ -21,17 +21,21 @@ public final class SecretField {
         this.model = model;
         this.store = store;
         this.ref = ref;
-        this.field = FieldModel.at(model, path, draft -> typed.map(Secret::revealText).orElse(""), (draft, text) -> {
-            type(text);
-            return draft;
-        });
+        this.field = FieldModel.at(
+                model, path, draft -> typed.map(Secret::revealText).orElse(""), (draft, text) -> {
+                    type(text);
+                    return draft;
+                });
     }
 
     public FieldModel field() {
         return field;
     }
 
-    /** The same once more: what was typed is stored when both are alike, so that nothing is locked with what nobody knows. */
+    /**
+     * The same once more: what was typed is stored when both are alike, so that nothing is locked with what nobody
+     * knows.
+     */
     public FieldModel repetition(String path) {
         repeated = Optional.of("");
         return FieldModel.at(model, path, draft -> repeated.orElse(""), (draft, text) -> {
@@ -48,7 +52,9 @@ public final class SecretField {
 
     /** Whether the repetition says something else. */
     public boolean differs() {
-        return typed.isPresent() && repeated.filter(again -> !again.equals(typed.get().revealText())).isPresent();
+        return typed.isPresent()
+                && repeated.filter(again -> !again.equals(typed.get().revealText()))
+                        .isPresent();
     }
 
     /** Another cluster is opened: it must not get this one's. */

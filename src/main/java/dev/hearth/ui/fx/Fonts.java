@@ -12,6 +12,7 @@ import javafx.scene.text.Font;
 public final class Fonts {
     /** Family of texts; JavaFX knows its other weights as "Inter Medium", "Inter Semi Bold" and "Inter" bold. */
     public static final String TEXT = "Inter";
+
     public static final String MEDIUM = "Inter Medium";
     public static final String STRONG = "Inter Semi Bold";
 
@@ -19,8 +20,13 @@ public final class Fonts {
     public static final String MONO = "JetBrains Mono";
 
     private static final List<String> FAMILIES = List.of(TEXT, MEDIUM, STRONG, MONO);
-    private static final List<String> FILES = List.of("Inter-Regular.otf", "Inter-Medium.otf", "Inter-SemiBold.otf", "Inter-Bold.otf",
-            "JetBrainsMono-Regular.ttf", "JetBrainsMono-Bold.ttf");
+    private static final List<String> FILES = List.of(
+            "Inter-Regular.otf",
+            "Inter-Medium.otf",
+            "Inter-SemiBold.otf",
+            "Inter-Bold.otf",
+            "JetBrainsMono-Regular.ttf",
+            "JetBrainsMono-Bold.ttf");
 
     private Fonts() {}
 
@@ -30,7 +36,9 @@ public final class Fonts {
         return FAMILIES.stream().filter(family -> !known(family)).toList();
     }
 
-    /** The list of families is made once and names no font that was loaded afterwards; asked for by name, it is found. */
+    /**
+     * The list of families is made once and names no font that was loaded afterwards; asked for by name, it is found.
+     */
     private static boolean known(String family) {
         return Font.font(family, 12).getFamily().equals(family);
     }
@@ -41,7 +49,8 @@ public final class Fonts {
             return;
         }
         for (String file : FILES) {
-            try (InputStream in = Objects.requireNonNull(Fonts.class.getResourceAsStream("/dev/hearth/ui/font/" + file), file)) {
+            try (InputStream in =
+                    Objects.requireNonNull(Fonts.class.getResourceAsStream("/dev/hearth/ui/font/" + file), file)) {
                 Objects.requireNonNull(Font.loadFont(in, 0), file);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);

@@ -12,8 +12,8 @@ import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node tells whoever points at it. A {@link Tooltip} is a window with a scene of its own from its beginning, and a page has a hundred
- * of them: it is made for the nodes that somebody points at, when somebody does.
+ * What a node tells whoever points at it. A {@link Tooltip} is a window with a scene of its own from its beginning, and
+ * a page has a hundred of them: it is made for the nodes that somebody points at, when somebody does.
  */
 public final class Hint implements EventHandler<MouseEvent> {
     private static final double WIDEST = 420;
@@ -47,7 +47,9 @@ public final class Hint implements EventHandler<MouseEvent> {
 
     /** What it would tell now; empty for nothing. */
     public static Optional<String> of(Node node) {
-        return node.getProperties().get(Hint.class) instanceof Hint hint ? Optional.of(hint.now()).filter(text -> !text.isBlank()) : Optional.empty();
+        return node.getProperties().get(Hint.class) instanceof Hint hint
+                ? Optional.of(hint.now()).filter(text -> !text.isBlank())
+                : Optional.empty();
     }
 
     @Override

@@ -100,13 +100,17 @@ public enum Icon {
         this.ikon = ikon;
     }
 
-    /** A new picture, sized by the font and coloured by the text around it; more style classes may colour it otherwise. */
+    /**
+     * A new picture, sized by the font and coloured by the text around it; more style classes may colour it otherwise.
+     */
     public FontIcon picture(String... styleClasses) {
         FontIcon icon = new FontIcon(ikon);
         icon.getStyleClass().addAll(styleClasses);
         if (this == BACK || this == NEXT) {
             // Forth is where the lines go.
-            icon.scaleXProperty().bind(icon.effectiveNodeOrientationProperty().map(way -> way == NodeOrientation.RIGHT_TO_LEFT ? -1 : 1));
+            icon.scaleXProperty()
+                    .bind(icon.effectiveNodeOrientationProperty()
+                            .map(way -> way == NodeOrientation.RIGHT_TO_LEFT ? -1 : 1));
         }
         return icon;
     }

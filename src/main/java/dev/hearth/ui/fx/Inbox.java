@@ -7,7 +7,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** What other threads have for the window's, in order, until that has time: one call for many, because a call for each blocks it. */
+/**
+ * What other threads have for the window's, in order, until that has time: one call for many, because a call for each
+ * blocks it.
+ */
 public final class Inbox<T> {
     private final Queue<T> items = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean awaited = new AtomicBoolean();

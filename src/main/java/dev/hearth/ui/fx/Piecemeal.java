@@ -4,11 +4,15 @@ package dev.hearth.ui.fx;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Work of the window's thread that is too long for one event, in parts: between them the window answers. Used on that thread alone. */
+/**
+ * Work of the window's thread that is too long for one event, in parts: between them the window answers. Used on that
+ * thread alone.
+ */
 public final class Piecemeal {
     private final List<Runnable> parts = new ArrayList<>();
     /** How many of them came from the part that is being done; -1 while none is. */
     private int own = -1;
+
     private boolean comes;
 
     /** What was not done yet of other work is forgotten. */

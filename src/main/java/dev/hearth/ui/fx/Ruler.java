@@ -17,10 +17,13 @@ public final class Ruler {
     public static double widest(Collection<String> words, String family, double size) {
         Fonts.load();
         Font font = Font.font(family, size);
-        return Math.ceil(words.stream().mapToDouble(word -> {
-            Text text = new Text(word);
-            text.setFont(font);
-            return text.getLayoutBounds().getWidth();
-        }).max().orElse(0));
+        return Math.ceil(words.stream()
+                .mapToDouble(word -> {
+                    Text text = new Text(word);
+                    text.setFont(font);
+                    return text.getLayoutBounds().getWidth();
+                })
+                .max()
+                .orElse(0));
     }
 }

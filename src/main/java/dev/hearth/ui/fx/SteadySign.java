@@ -11,8 +11,9 @@ import javafx.beans.value.ObservableValue;
 import javafx.beans.value.ObservableValueBase;
 
 /**
- * A value as a view shows it, so that no sign of waiting flickers: one comes only when the waiting lasts, and stays long enough to be read. Whoever
- * decides something asks the value itself, which is ahead of this one. On the window's thread.
+ * A value as a view shows it, so that no sign of waiting flickers: one comes only when the waiting lasts, and stays
+ * long enough to be read. Whoever decides something asks the value itself, which is ahead of this one. On the window's
+ * thread.
  */
 public final class SteadySign<S> extends ObservableValueBase<S> {
     /** Whoever gets an answer within that has not waited. */
@@ -34,7 +35,12 @@ public final class SteadySign<S> extends ObservableValueBase<S> {
      * @param meanwhile what is shown while nobody knows whether the waiting lasts, by what was shown before
      * @param later runs something after a while; what it returns forgets that
      */
-    SteadySign(S none, ObservableValue<S> state, Predicate<S> waits, UnaryOperator<S> meanwhile, BiFunction<Duration, Runnable, Runnable> later) {
+    SteadySign(
+            S none,
+            ObservableValue<S> state,
+            Predicate<S> waits,
+            UnaryOperator<S> meanwhile,
+            BiFunction<Duration, Runnable, Runnable> later) {
         this.none = none;
         this.state = state;
         this.waits = waits;
@@ -48,7 +54,8 @@ public final class SteadySign<S> extends ObservableValueBase<S> {
      * What was shown stays until it is known whether the waiting lasts.
      *
      * @param waits whether a value is shown by a sign of waiting
-     * @param none what there is as long as nobody has asked, and when that was stopped or is about another cluster: no sign outlasts it
+     * @param none what there is as long as nobody has asked, and when that was stopped or is about another cluster: no
+     *     sign outlasts it
      */
     public static <S> ObservableValue<S> of(ObservableValue<S> state, Predicate<S> waits, S none) {
         return new SteadySign<>(none, state, waits, UnaryOperator.identity(), SteadySign::played);
@@ -56,7 +63,12 @@ public final class SteadySign<S> extends ObservableValueBase<S> {
 
     /** As {@link #of}, where what was shown must not stay: it is empty until it is known whether the waiting lasts. */
     public static <S> ObservableValue<Optional<S>> orNothing(ObservableValue<S> state, Predicate<S> waits) {
-        return new SteadySign<>(Optional.empty(), state.map(Optional::of), some -> some.filter(waits).isPresent(), before -> Optional.empty(), SteadySign::played);
+        return new SteadySign<>(
+                Optional.empty(),
+                state.map(Optional::of),
+                some -> some.filter(waits).isPresent(),
+                before -> Optional.empty(),
+                SteadySign::played);
     }
 
     /** Whether there is a sign for it that somebody waits. */

@@ -16,9 +16,14 @@ public enum Theme {
 
     private static final String DARK_CLASS = "hearth-dark";
     private static final String ROOT_CLASS = "hearth";
-    /** All are the scene's: the toolkit forgets those of a part when that leaves the window, and styles it from the beginning when it is back. */
+    /**
+     * All are the scene's: the toolkit forgets those of a part when that leaves the window, and styles it from the
+     * beginning when it is back.
+     */
     private static final List<String> SHEETS = Stream.of("hearth", "graph", "run")
-            .map(name -> Objects.requireNonNull(Theme.class.getResource("/dev/hearth/ui/" + name + ".css")).toExternalForm()).toList();
+            .map(name -> Objects.requireNonNull(Theme.class.getResource("/dev/hearth/ui/" + name + ".css"))
+                    .toExternalForm())
+            .toList();
 
     public static Theme ofSystem() {
         return UiThread.systemIsDark() ? DARK : LIGHT;
@@ -36,14 +41,17 @@ public enum Theme {
     /** Dresses a scene; the base theme is the toolkit's and so the same for all scenes. On the window's thread. */
     public void applyTo(Scene scene) {
         Fonts.load();
-        String base = this == LIGHT ? new PrimerLight().getUserAgentStylesheet() : new PrimerDark().getUserAgentStylesheet();
+        String base =
+                this == LIGHT ? new PrimerLight().getUserAgentStylesheet() : new PrimerDark().getUserAgentStylesheet();
         if (!base.equals(Application.getUserAgentStylesheet())) {
             Application.setUserAgentStylesheet(base);
         }
         SHEETS.stream().filter(sheet -> !scene.getStylesheets().contains(sheet)).forEach(scene.getStylesheets()::add);
         var classes = scene.getRoot().getStyleClass();
-        List<String> wanted = Stream.concat(classes.stream().filter(name -> !name.equals(ROOT_CLASS) && !name.equals(DARK_CLASS)),
-                this == DARK ? Stream.of(ROOT_CLASS, DARK_CLASS) : Stream.of(ROOT_CLASS)).toList();
+        List<String> wanted = Stream.concat(
+                        classes.stream().filter(name -> !name.equals(ROOT_CLASS) && !name.equals(DARK_CLASS)),
+                        this == DARK ? Stream.of(ROOT_CLASS, DARK_CLASS) : Stream.of(ROOT_CLASS))
+                .toList();
         // In one change, because each styles the whole window anew.
         if (!wanted.equals(classes)) {
             classes.setAll(wanted);

@@ -6,8 +6,8 @@ import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ticks on the window's thread while it is on. An animation of the toolkit's own would keep its pulse running sixty times a second,
- * however seldom it has something to do. Used on the window's thread alone.
+ * Ticks on the window's thread while it is on. An animation of the toolkit's own would keep its pulse running sixty
+ * times a second, however seldom it has something to do. Used on the window's thread alone.
  */
 public final class Ticker {
     private final Duration every;

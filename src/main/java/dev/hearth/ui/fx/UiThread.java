@@ -38,6 +38,8 @@ public final class UiThread {
 
     /** Tells of the desktop being switched between light and dark, for as long as the toolkit runs. */
     public static void whenSystemDarkChanges(Consumer<Boolean> listener) {
-        Platform.getPreferences().colorSchemeProperty().addListener((all, was, is) -> listener.accept(is == ColorScheme.DARK));
+        Platform.getPreferences()
+                .colorSchemeProperty()
+                .addListener((all, was, is) -> listener.accept(is == ColorScheme.DARK));
     }
 }

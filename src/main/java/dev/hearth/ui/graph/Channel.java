@@ -10,14 +10,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The gap after a column: gives each source's lines a track to go up or down in, so that lines of different sources do not
- * lie on one another.
+ * The gap after a column: gives each source's lines a track to go up or down in, so that lines of different sources do
+ * not lie on one another.
  */
 final class Channel {
     /** Lines of one source and net share a trunk. */
     record Net(int source, GraphLayout.Kind kind) {}
 
-    /** What is known of a trunk: how far up and down it goes, and at which heights it is met from the left and the right. */
+    /**
+     * What is known of a trunk: how far up and down it goes, and at which heights it is met from the left and the
+     * right.
+     */
     private static final class Trunk {
         double top = Double.MAX_VALUE;
         double bottom = -Double.MAX_VALUE;
@@ -55,11 +58,17 @@ final class Channel {
         List<Net> open = new ArrayList<>(trunks.keySet());
         Map<Net, Integer> given = new HashMap<>();
         while (!open.isEmpty()) {
-            Net next = open.stream().filter(net -> open.stream().noneMatch(other -> !other.equals(net) && at(other).precedes(at(net))))
-                    .findFirst().orElse(open.getFirst());
+            Net next = open.stream()
+                    .filter(net -> open.stream()
+                            .noneMatch(other -> !other.equals(net) && at(other).precedes(at(net))))
+                    .findFirst()
+                    .orElse(open.getFirst());
             open.remove(next);
-            int track = given.entrySet().stream().filter(entry -> at(entry.getKey()).precedes(at(next)))
-                    .mapToInt(entry -> entry.getValue() + 1).max().orElse(0);
+            int track = given.entrySet().stream()
+                    .filter(entry -> at(entry.getKey()).precedes(at(next)))
+                    .mapToInt(entry -> entry.getValue() + 1)
+                    .max()
+                    .orElse(0);
             while (taken(given, next, track)) {
                 track++;
             }
@@ -70,7 +79,9 @@ final class Channel {
     }
 
     private boolean taken(Map<Net, Integer> given, Net next, int track) {
-        return given.entrySet().stream().anyMatch(entry -> entry.getValue() == track && at(entry.getKey()).meets(at(next)));
+        return given.entrySet().stream()
+                .anyMatch(
+                        entry -> entry.getValue() == track && at(entry.getKey()).meets(at(next)));
     }
 
     private Trunk at(Net net) {

@@ -41,8 +41,10 @@ public interface GraphLayout {
      * The answer.
      *
      * @param boxes in the order of the sketch
-     * @param lanes bands from the left edge to the right; one more than in the sketch when the first lane goes on below the others
-     * @param ways for each link its corners, from the right side of a box to the left side of another, or from one down to another
+     * @param lanes bands from the left edge to the right; one more than in the sketch when the first lane goes on below
+     *     the others
+     * @param ways for each link its corners, from the right side of a box to the left side of another, or from one down
+     *     to another
      */
     record Placed(List<Area> boxes, List<Area> lanes, List<List<Point>> ways, double width, double height) {
         public Placed {

@@ -36,8 +36,11 @@ public final class GraphModel {
             lanes.add(lane(plan.info(i)));
         }
         Grouping grouping = Grouping.of(plan);
-        boolean guidanceHolds = plan.steps().stream().flatMap(step -> step.info().edges().stream()).allMatch(plan::holds);
-        return new GraphModel(List.copyOf(lanes), grouping.groups(), Reduction.of(grouping.links(), guidanceHolds), plan.size());
+        boolean guidanceHolds = plan.steps().stream()
+                .flatMap(step -> step.info().edges().stream())
+                .allMatch(plan::holds);
+        return new GraphModel(
+                List.copyOf(lanes), grouping.groups(), Reduction.of(grouping.links(), guidanceHolds), plan.size());
     }
 
     static String lane(StepInfo info) {
@@ -60,16 +63,24 @@ public final class GraphModel {
 
     /** @param sizes of the boxes, in the order of the groups */
     GraphLayout.Sketch sketch(List<GraphLayout.Size> sizes) {
-        return new GraphLayout.Sketch(lanes.size(),
-                groups.stream().map(group -> new GraphLayout.Box(lanes.indexOf(group.lane()), sizes.get(group.index()))).toList(),
-                links.stream().map(link -> new GraphLayout.Line(link.from(), link.to(), kind(link))).toList());
+        return new GraphLayout.Sketch(
+                lanes.size(),
+                groups.stream()
+                        .map(group -> new GraphLayout.Box(lanes.indexOf(group.lane()), sizes.get(group.index())))
+                        .toList(),
+                links.stream()
+                        .map(link -> new GraphLayout.Line(link.from(), link.to(), kind(link)))
+                        .toList());
     }
 
     /** One machine after another does the same: they take turns. */
     private GraphLayout.Kind kind(Link link) {
         Group from = groups.get(link.from());
         Group to = groups.get(link.to());
-        boolean turn = !link.hard() && from.component().equals(to.component()) && lanes.indexOf(from.lane()) > 0 && lanes.indexOf(to.lane()) > lanes.indexOf(from.lane());
+        boolean turn = !link.hard()
+                && from.component().equals(to.component())
+                && lanes.indexOf(from.lane()) > 0
+                && lanes.indexOf(to.lane()) > lanes.indexOf(from.lane());
         return turn ? GraphLayout.Kind.TURN : link.hard() ? GraphLayout.Kind.HARD : GraphLayout.Kind.GUIDANCE;
     }
 

@@ -40,6 +40,7 @@ import javafx.scene.layout.VBox;
 public final class GraphView extends StackPane {
     /** Width of the column of tools, in pixels. */
     private static final double TOOLS = 40;
+
     private static final PseudoClass DIM = PseudoClass.getPseudoClass("dim");
 
     private final GraphModel model;
@@ -49,6 +50,7 @@ public final class GraphView extends StackPane {
     private final Pane sheet = new Pane();
     /** For the lines, under the boxes. */
     private final Pane under = new Pane();
+
     private final Viewport viewport = new Viewport(sheet);
     private final Motion motion = new Motion(this::tick);
     private final StepStatus[] statuses;
@@ -85,7 +87,10 @@ public final class GraphView extends StackPane {
         sheet.getChildren().clear();
         UiThread.later(() -> appear(parts));
         // Out of sight nothing moves either.
-        sceneProperty().flatMap(scene -> scene.getPreferences().reducedMotionProperty()).orElse(true).subscribe(less -> setMotion(!less));
+        sceneProperty()
+                .flatMap(scene -> scene.getPreferences().reducedMotionProperty())
+                .orElse(true)
+                .subscribe(less -> setMotion(!less));
     }
 
     /** Hears the ordinal of the step that the user chose here; {@link #select} is not heard. */
@@ -118,7 +123,9 @@ public final class GraphView extends StackPane {
         causes[ordinal] = cause;
         int group = model.groupOf(ordinal).index();
         boxes.get(group).show(ordinal, status, cause);
-        lines.stream().filter(line -> line.link().from() == group || line.link().to() == group).forEach(this::showLine);
+        lines.stream()
+                .filter(line -> line.link().from() == group || line.link().to() == group)
+                .forEach(this::showLine);
         motion.set(anyAtWork());
     }
 
@@ -134,7 +141,10 @@ public final class GraphView extends StackPane {
         }
     }
 
-    /** As {@link #select}, for what nobody chose: whoever has moved or zoomed the picture goes on looking at what is there. */
+    /**
+     * As {@link #select}, for what nobody chose: whoever has moved or zoomed the picture goes on looking at what is
+     * there.
+     */
     public void follow(int ordinal) {
         if (viewport.free()) {
             mark(ordinal);
@@ -183,11 +193,16 @@ public final class GraphView extends StackPane {
             box.hoverProperty().addListener((property, was, is) -> light(is ? group.index() : -1));
             boxes.add(box);
         }
-        Placed now = layout.place(model.sketch(boxes.stream().map(box -> new Size(box.wide(), box.high())).toList()));
+        Placed now = layout.place(model.sketch(
+                boxes.stream().map(box -> new Size(box.wide(), box.high())).toList()));
         now.lanes().forEach(this::addLane);
         sheet.getChildren().add(under);
         for (int lane = 0; lane < now.lanes().size(); lane++) {
-            addName(now.lanes().get(lane), lane < model.lanes().size() ? words.lane(model.lanes().get(lane)) : words.texts().get("graph.lane.then"));
+            addName(
+                    now.lanes().get(lane),
+                    lane < model.lanes().size()
+                            ? words.lane(model.lanes().get(lane))
+                            : words.texts().get("graph.lane.then"));
         }
         for (GroupBox box : boxes) {
             Area area = now.boxes().get(box.group().index());
@@ -200,7 +215,10 @@ public final class GraphView extends StackPane {
         return now;
     }
 
-    /** Boxes come in one event and lines in the next: with all of it in one frame, the window would not answer for too long. */
+    /**
+     * Boxes come in one event and lines in the next: with all of it in one frame, the window would not answer for too
+     * long.
+     */
     private void appear(List<Node> parts) {
         if (sheet.getChildren().isEmpty()) {
             sheet.getChildren().addAll(parts);
@@ -212,9 +230,13 @@ public final class GraphView extends StackPane {
         }
     }
 
-    /** Ahead of its first frame. A window that was closed meanwhile draws none, and has forgotten the theme's colours. */
+    /**
+     * Ahead of its first frame. A window that was closed meanwhile draws none, and has forgotten the theme's colours.
+     */
     private static void style(Node part) {
-        if (part.getScene() != null && part.getScene().getWindow() != null && part.getScene().getWindow().isShowing()) {
+        if (part.getScene() != null
+                && part.getScene().getWindow() != null
+                && part.getScene().getWindow().isShowing()) {
             part.applyCss();
         }
     }
@@ -222,7 +244,11 @@ public final class GraphView extends StackPane {
     private void link() {
         lines.clear();
         for (int i = 0; i < model.links().size(); i++) {
-            LinkLine line = new LinkLine(model.links().get(i), placed.ways().get(i), words, evidence(model.links().get(i)));
+            LinkLine line = new LinkLine(
+                    model.links().get(i),
+                    placed.ways().get(i),
+                    words,
+                    evidence(model.links().get(i)));
             lines.add(line);
             showLine(line);
         }
@@ -257,7 +283,8 @@ public final class GraphView extends StackPane {
 
     /** The one that Tab comes to: the selected step's, else the first. */
     private boolean isCurrent(GroupBox box) {
-        return box.group().index() == (selected < 0 ? 0 : model.groupOf(selected).index());
+        return box.group().index()
+                == (selected < 0 ? 0 : model.groupOf(selected).index());
     }
 
     private void pick(int ordinal, GroupBox box) {
@@ -268,11 +295,17 @@ public final class GraphView extends StackPane {
 
     /** Of the last step that has some: the others led to it. */
     private Supplier<String> evidence(Link link) {
-        return () -> model.groups().get(link.from()).steps().reversed().stream().map(evidence::apply).filter(text -> !text.isBlank()).findFirst().orElse("");
+        return () -> model.groups().get(link.from()).steps().reversed().stream()
+                .map(evidence::apply)
+                .filter(text -> !text.isBlank())
+                .findFirst()
+                .orElse("");
     }
 
     private void showLine(LinkLine line) {
-        line.show(boxes.get(line.link().from()).state().status(), boxes.get(line.link().to()).state().status());
+        line.show(
+                boxes.get(line.link().from()).state().status(),
+                boxes.get(line.link().to()).state().status());
     }
 
     private boolean anyAtWork() {
@@ -284,9 +317,13 @@ public final class GraphView extends StackPane {
         return false;
     }
 
-    /** Lights the lines of the selected group; hovering lights all that a group waits for and that waits for it, and dims the rest. */
+    /**
+     * Lights the lines of the selected group; hovering lights all that a group waits for and that waits for it, and
+     * dims the rest.
+     */
     private void light(int hovered) {
-        int group = hovered >= 0 ? hovered : selected >= 0 ? model.groupOf(selected).index() : -1;
+        int group =
+                hovered >= 0 ? hovered : selected >= 0 ? model.groupOf(selected).index() : -1;
         boolean dims = hovered >= 0;
         BitSet up = dims ? model.upstream(group) : new BitSet();
         BitSet down = dims ? model.downstream(group) : new BitSet();
@@ -296,7 +333,10 @@ public final class GraphView extends StackPane {
         }
         for (LinkLine line : lines) {
             Link link = line.link();
-            boolean lit = link.from() == group || link.to() == group || (up.get(link.from()) && up.get(link.to())) || (down.get(link.from()) && down.get(link.to()));
+            boolean lit = link.from() == group
+                    || link.to() == group
+                    || (up.get(link.from()) && up.get(link.to()))
+                    || (down.get(link.from()) && down.get(link.to()));
             line.light(lit, dims && !lit);
         }
     }
@@ -331,16 +371,22 @@ public final class GraphView extends StackPane {
     private void walk(Walk.Way way) {
         GroupBox here = boxes.get(current());
         int at = here.group().steps().indexOf(selected) + (way == Walk.Way.DOWN ? 1 : -1);
-        if (here.unfolded() && (way == Walk.Way.DOWN || way == Walk.Way.UP) && at >= 0 && at < here.group().steps().size()) {
+        if (here.unfolded()
+                && (way == Walk.Way.DOWN || way == Walk.Way.UP)
+                && at >= 0
+                && at < here.group().steps().size()) {
             pick(here.group().steps().get(at), here);
         } else {
-            Walk.from(placed, current(), way).ifPresent(next -> pick(boxes.get(next).foremost(), boxes.get(next)));
+            Walk.from(placed, current(), way)
+                    .ifPresent(next -> pick(boxes.get(next).foremost(), boxes.get(next)));
         }
     }
 
     private Node tools() {
-        VBox tools = new Column(tool("graph-zoom-out", Icon.ZOOM_OUT, () -> viewport.zoom(1 / 1.2)),
-                tool("graph-zoom-in", Icon.ZOOM_IN, () -> viewport.zoom(1.2)), tool("graph-fit", Icon.FIT, viewport::whole));
+        VBox tools = new Column(
+                tool("graph-zoom-out", Icon.ZOOM_OUT, () -> viewport.zoom(1 / 1.2)),
+                tool("graph-zoom-in", Icon.ZOOM_IN, () -> viewport.zoom(1.2)),
+                tool("graph-fit", Icon.FIT, viewport::whole));
         tools.getStyleClass().add("graph-tools");
         tools.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
         StackPane.setAlignment(tools, Pos.TOP_RIGHT);

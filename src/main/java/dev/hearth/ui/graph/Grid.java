@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Which column and row each box is in. Columns are ranks: the longest way from a box that waits for nothing. Rows belong to
- * lanes; a box takes the row of what it waits for in its lane when that is free.
+ * Which column and row each box is in. Columns are ranks: the longest way from a box that waits for nothing. Rows
+ * belong to lanes; a box takes the row of what it waits for in its lane when that is free.
  */
 final class Grid {
     /** So many columns have to be saved. */
@@ -37,7 +37,10 @@ final class Grid {
     static Grid of(Sketch sketch) {
         Grid grid = of(sketch, true);
         return sketch.links().stream()
-                .allMatch(line -> line.kind() != Kind.TURN || grid.columns[line.from()] != grid.columns[line.to()] || grid.below(line)) ? grid
+                        .allMatch(line -> line.kind() != Kind.TURN
+                                || grid.columns[line.from()] != grid.columns[line.to()]
+                                || grid.below(line))
+                ? grid
                 : of(sketch, false);
     }
 
@@ -60,20 +63,27 @@ final class Grid {
 
     private static int[] ranks(Sketch sketch, boolean turns) {
         int[] ranks = new int[sketch.boxes().size()];
-        List<Line> bySource = sketch.links().stream().sorted(Comparator.comparingInt(Line::from)).toList();
+        List<Line> bySource = sketch.links().stream()
+                .sorted(Comparator.comparingInt(Line::from))
+                .toList();
         for (Line line : bySource) {
-            ranks[line.to()] = Math.max(ranks[line.to()], ranks[line.from()] + (turns && line.kind() == Kind.TURN ? 0 : 1));
+            ranks[line.to()] =
+                    Math.max(ranks[line.to()], ranks[line.from()] + (turns && line.kind() == Kind.TURN ? 0 : 1));
         }
         return ranks;
     }
 
     /**
-     * Where only the first lane is left, it goes on in a lane of its own below the others, one column in from the edge; the two parts are about as
-     * long. Nothing is moved when that would save next to nothing.
+     * Where only the first lane is left, it goes on in a lane of its own below the others, one column in from the edge;
+     * the two parts are about as long. Nothing is moved when that would save next to nothing.
      */
     private static boolean wrap(int[] columns, int[] lanes, int below) {
         int end = Arrays.stream(columns).max().orElse(-1) + 1;
-        int others = IntStream.range(0, columns.length).filter(box -> lanes[box] > 0).map(box -> columns[box] + 1).max().orElse(end);
+        int others = IntStream.range(0, columns.length)
+                .filter(box -> lanes[box] > 0)
+                .map(box -> columns[box] + 1)
+                .max()
+                .orElse(end);
         int cut = Math.max(others, (end + 2) / 2);
         if (end - cut < LEAST) {
             return false;
@@ -99,8 +109,11 @@ final class Grid {
         Set<Cell> taken = new HashSet<>();
         int height = 1;
         for (int box : boxes) {
-            int wish = sketch.links().stream().filter(line -> line.to() == box && lanes[line.from()] == lane)
-                    .mapToInt(line -> rowInLane[line.from()]).min().orElse(0);
+            int wish = sketch.links().stream()
+                    .filter(line -> line.to() == box && lanes[line.from()] == lane)
+                    .mapToInt(line -> rowInLane[line.from()])
+                    .min()
+                    .orElse(0);
             while (!taken.add(new Cell(columns[box], wish))) {
                 wish = taken.contains(new Cell(columns[box], 0)) ? wish + 1 : 0;
             }
@@ -131,8 +144,13 @@ final class Grid {
 
     /** Whether it leads straight down to the next box of its column. */
     boolean below(Line line) {
-        return columns[line.from()] == columns[line.to()] && line.kind() == Kind.TURN && rows[line.from()] < rows[line.to()]
-                && IntStream.range(0, rows.length).noneMatch(box -> columns[box] == columns[line.from()] && rows[box] > rows[line.from()] && rows[box] < rows[line.to()]);
+        return columns[line.from()] == columns[line.to()]
+                && line.kind() == Kind.TURN
+                && rows[line.from()] < rows[line.to()]
+                && IntStream.range(0, rows.length)
+                        .noneMatch(box -> columns[box] == columns[line.from()]
+                                && rows[box] > rows[line.from()]
+                                && rows[box] < rows[line.to()]);
     }
 
     int columnCount() {

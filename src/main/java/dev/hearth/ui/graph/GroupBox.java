@@ -25,8 +25,9 @@ import javafx.scene.text.Text;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /**
- * A group as a card: its title and state, and its steps when it is unfolded. Only pseudo-classes and words change later. It measures its words and
- * places them itself: a graph has two dozen of them, and takes a third longer to come up with labels and buttons in them.
+ * A group as a card: its title and state, and its steps when it is unfolded. Only pseudo-classes and words change
+ * later. It measures its words and places them itself: a graph has two dozen of them, and takes a third longer to come
+ * up with labels and buttons in them.
  */
 final class GroupBox extends Region {
     /** Unfolded, at least: titles of steps are longer than those of groups. */
@@ -35,6 +36,7 @@ final class GroupBox extends Region {
     private static final double BESIDE_TITLE = 36;
     /** All in its second row but the state: the state's picture, the button and the room around them, in pixels. */
     private static final double BESIDE_STATE = 52;
+
     static final double HEAD = 37;
     static final double ROW = 22;
     private static final double FOOT = 6;
@@ -56,13 +58,15 @@ final class GroupBox extends Region {
     private final List<Label> rows = new ArrayList<>();
     /** By ordinal, title of what seems to hinder the step's wait. */
     private final SortedMap<Integer, String> causes = new TreeMap<>();
+
     private GroupState now;
 
     GroupBox(Group group, Plan plan, PlanWords words, boolean unfolded) {
         this.group = group;
         this.words = words;
         this.unfolded = unfolded;
-        this.width = Math.max(BESIDE_TITLE + Ruler.widest(List.of(words.group(group)), "Inter Medium", 13),
+        this.width = Math.max(
+                BESIDE_TITLE + Ruler.widest(List.of(words.group(group)), "Inter Medium", 13),
                 BESIDE_STATE + Ruler.widest(words.states(group.steps().size()), Fonts.TEXT, 11));
         setId("graph-group-" + group.index());
         getStyleClass().add("graph-box");
@@ -71,7 +75,8 @@ final class GroupBox extends Region {
         title.getStyleClass().addAll("text", "graph-title");
         state.getStyleClass().addAll("text", "graph-state");
         component = component(group.component()).picture("graph-component");
-        fold = new Turner(unfolded ? Icon.FOLD : Icon.UNFOLD, words.texts().get(unfolded ? "graph.fold" : "graph.unfold"));
+        fold = new Turner(
+                unfolded ? Icon.FOLD : Icon.UNFOLD, words.texts().get(unfolded ? "graph.fold" : "graph.unfold"));
         fold.setId("graph-fold-" + group.index());
         getChildren().addAll(component, title, picture, state, fold);
         for (int step : group.steps()) {

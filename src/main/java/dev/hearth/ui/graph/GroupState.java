@@ -15,12 +15,24 @@ import java.util.Set;
  * @param total how many there are
  */
 public record GroupState(StepStatus status, int ready, int total) {
-    private static final List<StepStatus> LOUDEST_FIRST = List.of(StepStatus.FAILED, StepStatus.ACTING, StepStatus.VERIFYING,
-            StepStatus.PROBING, StepStatus.CANCELLED, StepStatus.SKIPPED, StepStatus.WAITING, StepStatus.NEEDED, StepStatus.DONE, StepStatus.SATISFIED);
+    private static final List<StepStatus> LOUDEST_FIRST = List.of(
+            StepStatus.FAILED,
+            StepStatus.ACTING,
+            StepStatus.VERIFYING,
+            StepStatus.PROBING,
+            StepStatus.CANCELLED,
+            StepStatus.SKIPPED,
+            StepStatus.WAITING,
+            StepStatus.NEEDED,
+            StepStatus.DONE,
+            StepStatus.SATISFIED);
 
     public static GroupState of(Collection<StepStatus> steps) {
         Set<StepStatus> seen = EnumSet.copyOf(steps);
-        int ready = (int) steps.stream().filter(status -> status.ready() || status == StepStatus.NEEDED).count();
-        return new GroupState(LOUDEST_FIRST.stream().filter(seen::contains).findFirst().orElseThrow(), ready, steps.size());
+        int ready = (int) steps.stream()
+                .filter(status -> status.ready() || status == StepStatus.NEEDED)
+                .count();
+        return new GroupState(
+                LOUDEST_FIRST.stream().filter(seen::contains).findFirst().orElseThrow(), ready, steps.size());
     }
 }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Gathers steps into groups such that no two groups wait for each other. A step joins the latest group of its component and
- * lane unless that group would then wait for something that waits for it; then a further part begins.
+ * Gathers steps into groups such that no two groups wait for each other. A step joins the latest group of its component
+ * and lane unless that group would then wait for something that waits for it; then a further part begins.
  */
 final class Grouping {
     private record Key(String component, String lane) {}
@@ -26,6 +26,7 @@ final class Grouping {
     private final List<Integer> parts = new ArrayList<>();
     /** For each group all groups that it waits for, near and far. */
     private final List<BitSet> ancestors = new ArrayList<>();
+
     private final Map<Key, Integer> latest = new HashMap<>();
     private final int[] groupOf;
 
@@ -58,7 +59,8 @@ final class Grouping {
     }
 
     private boolean closesCircle(int group, BitSet before) {
-        return before.stream().anyMatch(other -> other != group && ancestors.get(other).get(group));
+        return before.stream()
+                .anyMatch(other -> other != group && ancestors.get(other).get(group));
     }
 
     private int open(Key key) {
@@ -110,7 +112,8 @@ final class Grouping {
     List<Group> groups() {
         List<Group> groups = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
-            groups.add(new Group(i, keys.get(i).component(), keys.get(i).lane(), parts.get(i), begins(i), members.get(i)));
+            groups.add(
+                    new Group(i, keys.get(i).component(), keys.get(i).lane(), parts.get(i), begins(i), members.get(i)));
         }
         return groups;
     }
@@ -124,12 +127,14 @@ final class Grouping {
     List<Link> links() {
         record Pair(int to, int from) {}
 
-        Map<Pair, List<Edge>> between = new TreeMap<>(java.util.Comparator.comparingInt(Pair::to).thenComparingInt(Pair::from));
+        Map<Pair, List<Edge>> between =
+                new TreeMap<>(java.util.Comparator.comparingInt(Pair::to).thenComparingInt(Pair::from));
         for (int step = 0; step < plan.size(); step++) {
             for (Edge edge : plan.info(step).edges()) {
                 int from = groupOf[plan.ordinal(edge.on()).orElseThrow()];
                 if (from != groupOf[step]) {
-                    between.computeIfAbsent(new Pair(groupOf[step], from), pair -> new ArrayList<>()).add(edge);
+                    between.computeIfAbsent(new Pair(groupOf[step], from), pair -> new ArrayList<>())
+                            .add(edge);
                 }
             }
         }
@@ -138,7 +143,8 @@ final class Grouping {
             Set<String> whys = new LinkedHashSet<>();
             edges.forEach(edge -> whys.add(edge.why()));
             boolean hard = edges.stream().anyMatch(edge -> edge.strength() == Edge.Strength.HARD);
-            links.add(new Link(pair.from(), pair.to(), hard ? Edge.Strength.HARD : Edge.Strength.GUIDANCE, List.copyOf(whys)));
+            links.add(new Link(
+                    pair.from(), pair.to(), hard ? Edge.Strength.HARD : Edge.Strength.GUIDANCE, List.copyOf(whys)));
         });
         return links;
     }

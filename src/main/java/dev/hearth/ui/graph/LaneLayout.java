@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Columns by rank, lanes from top to bottom, lines with right angles in the gaps between. When only the first lane is left it goes on below the
- * others, as a text does in its next line.
+ * Columns by rank, lanes from top to bottom, lines with right angles in the gaps between. When only the first lane is
+ * left it goes on below the others, as a text does in its next line.
  */
 public final class LaneLayout implements GraphLayout {
     /** Height, from a box's top, at which lines meet it; boxes are at least twice as high. */
@@ -31,7 +31,8 @@ public final class LaneLayout implements GraphLayout {
         List<Channel> channels = channels(sketch, grid, routes, heights);
         double[] widths = new double[grid.columnCount()];
         for (int box = 0; box < grid.boxes(); box++) {
-            widths[grid.column(box)] = Math.max(widths[grid.column(box)], sketch.boxes().get(box).size().width());
+            widths[grid.column(box)] = Math.max(
+                    widths[grid.column(box)], sketch.boxes().get(box).size().width());
         }
         double[] lefts = new double[widths.length];
         double[] firstTracks = new double[widths.length];
@@ -47,14 +48,20 @@ public final class LaneLayout implements GraphLayout {
         List<Area> boxes = new ArrayList<>();
         for (int box = 0; box < grid.boxes(); box++) {
             int column = grid.column(box);
-            boxes.add(new Area(lefts[column], heights.rows[grid.row(box)], widths[column], sketch.boxes().get(box).size().height()));
+            boxes.add(new Area(
+                    lefts[column],
+                    heights.rows[grid.row(box)],
+                    widths[column],
+                    sketch.boxes().get(box).size().height()));
         }
         List<List<Point>> ways = new ArrayList<>();
         for (int i = 0; i < routes.size(); i++) {
             ways.add(way(sketch.links().get(i), routes.get(i), boxes, heights, channels, firstTracks));
         }
         double width = x;
-        List<Area> lanes = heights.bands.stream().map(band -> new Area(0, band.y(), width, band.height())).toList();
+        List<Area> lanes = heights.bands.stream()
+                .map(band -> new Area(0, band.y(), width, band.height()))
+                .toList();
         return new Placed(boxes, lanes, ways, width, lanes.getLast().bottom());
     }
 
@@ -68,18 +75,25 @@ public final class LaneLayout implements GraphLayout {
             for (int c = 0; c < route.channels().size(); c++) {
                 boolean back = route.back() && c == 0;
                 boolean forth = route.back() && c == 1;
-                channels.get(route.channels().get(c)).add(net(sketch.links().get(i)), new Channel.End(!forth, heights.of(route.levels().get(c))),
-                        new Channel.End(back, heights.of(route.levels().get(c + 1))));
+                channels.get(route.channels().get(c))
+                        .add(
+                                net(sketch.links().get(i)),
+                                new Channel.End(
+                                        !forth, heights.of(route.levels().get(c))),
+                                new Channel.End(back, heights.of(route.levels().get(c + 1))));
             }
         }
         return channels;
     }
 
-    private static List<Point> way(Line line, Route route, List<Area> boxes, Heights heights, List<Channel> channels, double[] firstTracks) {
+    private static List<Point> way(
+            Line line, Route route, List<Area> boxes, Heights heights, List<Channel> channels, double[] firstTracks) {
         if (route.levels().isEmpty()) {
             Area from = boxes.get(line.from());
             double middle = from.x() + from.width() / 2;
-            return List.of(new Point(middle, from.bottom()), new Point(middle, boxes.get(line.to()).y()));
+            return List.of(
+                    new Point(middle, from.bottom()),
+                    new Point(middle, boxes.get(line.to()).y()));
         }
         List<Point> way = new ArrayList<>();
         double y = heights.of(route.levels().getFirst());
@@ -111,11 +125,15 @@ public final class LaneLayout implements GraphLayout {
         static Heights of(Sketch sketch, Grid grid, List<Route> routes) {
             double[] tall = new double[grid.rowCount()];
             for (int box = 0; box < grid.boxes(); box++) {
-                tall[grid.row(box)] = Math.max(tall[grid.row(box)], sketch.boxes().get(box).size().height());
+                tall[grid.row(box)] = Math.max(
+                        tall[grid.row(box)], sketch.boxes().get(box).size().height());
             }
             double[] corridors = new double[grid.rowCount() + 1];
-            routes.stream().flatMap(route -> route.levels().stream()).filter(Level::corridor)
-                    .forEach(level -> corridors[level.row()] = Math.max(corridors[level.row()], (level.track() + 1) * TRACK));
+            routes.stream()
+                    .flatMap(route -> route.levels().stream())
+                    .filter(Level::corridor)
+                    .forEach(level ->
+                            corridors[level.row()] = Math.max(corridors[level.row()], (level.track() + 1) * TRACK));
             Heights heights = new Heights(grid.rowCount());
             double y = 0;
             for (int lane = 0; lane < grid.laneCount(); lane++) {
@@ -138,7 +156,9 @@ public final class LaneLayout implements GraphLayout {
         }
 
         double of(Level level) {
-            return level.corridor() ? rows[level.row()] - ROW_GAP / 2 - level.track() * TRACK : rows[level.row()] + PORT + level.track() * TRACK;
+            return level.corridor()
+                    ? rows[level.row()] - ROW_GAP / 2 - level.track() * TRACK
+                    : rows[level.row()] + PORT + level.track() * TRACK;
         }
     }
 }

@@ -15,7 +15,10 @@ import javafx.scene.shape.Path;
 import javafx.scene.shape.Polygon;
 import javafx.scene.shape.QuadCurveTo;
 
-/** A line with rounded bends and an arrow's head; solid when it is hard, dashed when it is guidance. Says why it is there. */
+/**
+ * A line with rounded bends and an arrow's head; solid when it is hard, dashed when it is guidance. Says why it is
+ * there.
+ */
 final class LinkLine extends Parent {
     private static final double BEND = 6;
     private static final double HEAD = 7;
@@ -33,15 +36,36 @@ final class LinkLine extends Parent {
         stroke = path(way);
         stroke.getStyleClass().addAll("graph-line", link.hard() ? "hard" : "guidance");
         Point end = way.getLast();
-        head = down(way) ? new Polygon(end.x(), end.y() - 1, end.x() - HEAD / 2, end.y() - 1 - HEAD, end.x() + HEAD / 2, end.y() - 1 - HEAD)
-                : new Polygon(end.x() - 1, end.y(), end.x() - 1 - HEAD, end.y() - HEAD / 2, end.x() - 1 - HEAD, end.y() + HEAD / 2);
+        head = down(way)
+                ? new Polygon(
+                        end.x(),
+                        end.y() - 1,
+                        end.x() - HEAD / 2,
+                        end.y() - 1 - HEAD,
+                        end.x() + HEAD / 2,
+                        end.y() - 1 - HEAD)
+                : new Polygon(
+                        end.x() - 1,
+                        end.y(),
+                        end.x() - 1 - HEAD,
+                        end.y() - HEAD / 2,
+                        end.x() - 1 - HEAD,
+                        end.y() + HEAD / 2);
         head.getStyleClass().add("graph-arrow");
         Path target = path(way);
         target.getStyleClass().add("graph-hit");
         getChildren().addAll(stroke, head, target);
         String why = link.whys().stream().map(words::why).collect(Collectors.joining("\n"));
-        String text = words.texts().get(link.hard() ? "graph.link.hard" : "graph.link.guidance", java.util.Map.of("why", why));
-        Hint.on(target, () -> met.get().isBlank() ? text : words.texts().get("graph.link.met", java.util.Map.of("text", text, "evidence", words.said(met.get()))));
+        String text = words.texts()
+                .get(link.hard() ? "graph.link.hard" : "graph.link.guidance", java.util.Map.of("why", why));
+        Hint.on(
+                target,
+                () -> met.get().isBlank()
+                        ? text
+                        : words.texts()
+                                .get(
+                                        "graph.link.met",
+                                        java.util.Map.of("text", text, "evidence", words.said(met.get()))));
         setAccessibleText(text);
     }
 
@@ -51,7 +75,8 @@ final class LinkLine extends Parent {
             Point corner = way.get(i);
             Point in = toward(corner, way.get(i - 1));
             Point out = toward(corner, way.get(i + 1));
-            path.getElements().addAll(new LineTo(in.x(), in.y()), new QuadCurveTo(corner.x(), corner.y(), out.x(), out.y()));
+            path.getElements()
+                    .addAll(new LineTo(in.x(), in.y()), new QuadCurveTo(corner.x(), corner.y(), out.x(), out.y()));
         }
         Point end = way.getLast();
         path.getElements().add(down(way) ? new LineTo(end.x(), end.y() - HEAD) : new LineTo(end.x() - HEAD, end.y()));

@@ -47,7 +47,11 @@ public final class PlanWords {
     public String group(Group group) {
         String title = component(group.component());
         String part = "part." + group.begins();
-        return texts.has(part) ? texts.get(part) : group.part() == 1 ? title : texts.get("graph.part", Map.of("title", title, "part", Integer.toString(group.part())));
+        return texts.has(part)
+                ? texts.get(part)
+                : group.part() == 1
+                        ? title
+                        : texts.get("graph.part", Map.of("title", title, "part", Integer.toString(group.part())));
     }
 
     /** With its lane, for where no picture shows it. */
@@ -75,7 +79,10 @@ public final class PlanWords {
     }
 
     public String status(StepStatus status) {
-        return texts.get(status == StepStatus.WAITING ? waiting : "status." + status.name().toLowerCase(Locale.ROOT));
+        return texts.get(
+                status == StepStatus.WAITING
+                        ? waiting
+                        : "status." + status.name().toLowerCase(Locale.ROOT));
     }
 
     /** The same for where there is little room. */
@@ -87,19 +94,40 @@ public final class PlanWords {
     String brief(GroupState state) {
         String status = brief(state.status());
         boolean counts = state.total() > 1 && state.status().running();
-        return counts ? texts.get("graph.state.brief",
-                Map.of("status", status, "ready", Integer.toString(state.ready()), "total", Integer.toString(state.total()))) : status;
+        return counts
+                ? texts.get(
+                        "graph.state.brief",
+                        Map.of(
+                                "status",
+                                status,
+                                "ready",
+                                Integer.toString(state.ready()),
+                                "total",
+                                Integer.toString(state.total())))
+                : status;
     }
 
     /** All that a box with so many steps may have to say. */
     List<String> states(int steps) {
-        return Stream.concat(Stream.of(held()), Arrays.stream(StepStatus.values()).map(status -> brief(new GroupState(status, steps, steps)))).toList();
+        return Stream.concat(
+                        Stream.of(held()),
+                        Arrays.stream(StepStatus.values()).map(status -> brief(new GroupState(status, steps, steps))))
+                .toList();
     }
 
     public String state(GroupState state) {
         String status = brief(state.status());
-        return state.total() == 1 ? status : texts.get("graph.state", Map.of("status", status, "ready", Integer.toString(state.ready()),
-                "total", Integer.toString(state.total())));
+        return state.total() == 1
+                ? status
+                : texts.get(
+                        "graph.state",
+                        Map.of(
+                                "status",
+                                status,
+                                "ready",
+                                Integer.toString(state.ready()),
+                                "total",
+                                Integer.toString(state.total())));
     }
 
     /** @param cause title of the problem that seems to hinder a wait */

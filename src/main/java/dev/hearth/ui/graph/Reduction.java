@@ -6,8 +6,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Transitive reduction: leaves out links that follow from others. Where guidance does not hold, in an overlapped run, a hard one must
- * follow from hard ones.
+ * Transitive reduction: leaves out links that follow from others. Where guidance does not hold, in an overlapped run, a
+ * hard one must follow from hard ones.
  */
 final class Reduction {
     private Reduction() {}
@@ -24,8 +24,11 @@ final class Reduction {
         for (Link link : links) {
             boolean strict = link.hard() && !guidanceHolds;
             BitSet[] reach = strict ? hard : all;
-            boolean follows = links.stream().anyMatch(first -> first.from() == link.from() && first.to() != link.to()
-                    && (first.hard() || !strict) && reach[first.to()].get(link.to()));
+            boolean follows = links.stream()
+                    .anyMatch(first -> first.from() == link.from()
+                            && first.to() != link.to()
+                            && (first.hard() || !strict)
+                            && reach[first.to()].get(link.to()));
             if (!follows) {
                 kept.add(link);
             }

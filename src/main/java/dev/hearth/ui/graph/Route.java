@@ -4,8 +4,8 @@ package dev.hearth.ui.graph;
 import java.util.List;
 
 /**
- * The way of a line in terms of the grid: along the first level, up or down in the first channel, along the next level and
- * so on. Channel c is the gap after column c; corridor k is the gap above row k.
+ * The way of a line in terms of the grid: along the first level, up or down in the first channel, along the next level
+ * and so on. Channel c is the gap after column c; corridor k is the gap above row k.
  *
  * @param levels one more than channels
  */

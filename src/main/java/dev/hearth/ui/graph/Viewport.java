@@ -15,13 +15,16 @@ import javafx.scene.shape.Rectangle;
 import javafx.scene.transform.Affine;
 
 /**
- * A window on a sheet that may be larger. Shows all of it as long as its texts can be read, else goes to what is revealed, until the user
- * zooms or pans or wants to see all of it.
+ * A window on a sheet that may be larger. Shows all of it as long as its texts can be read, else goes to what is
+ * revealed, until the user zooms or pans or wants to see all of it.
  */
 final class Viewport extends Region {
     private static final double SMALLEST = 0.35;
     private static final double LARGEST = 2;
-    /** Titles of 13 pixels can just be read still; states have colours and pictures too. Three nodes are seen whole in the smallest window. */
+    /**
+     * Titles of 13 pixels can just be read still; states have colours and pictures too. Three nodes are seen whole in
+     * the smallest window.
+     */
     private static final double READABLE = 0.56;
     /** What is small is not blown up to fill a large window. */
     private static final double ROOMY = 1.2;
@@ -127,7 +130,9 @@ final class Viewport extends Region {
         double around = Math.max(0, Math.min(AROUND * scale(), (getWidth() - seen.getWidth()) / 2));
         double dx = shift(seen.getMinX() - around, seen.getMaxX() + around, getWidth());
         // The first lane's name is at the top: as much of that is seen as can be.
-        double dy = mode == Mode.READABLE ? Math.min(0, getHeight() - part.getMaxY() * scale()) - transform.getTy() : shift(seen.getMinY(), seen.getMaxY(), getHeight());
+        double dy = mode == Mode.READABLE
+                ? Math.min(0, getHeight() - part.getMaxY() * scale()) - transform.getTy()
+                : shift(seen.getMinY(), seen.getMaxY(), getHeight());
         if (dx != 0 || dy != 0) {
             move(transform.getTx() + dx, transform.getTy() + dy);
         }

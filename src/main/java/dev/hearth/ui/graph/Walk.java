@@ -7,7 +7,9 @@ import java.util.Comparator;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
-/** Where an arrow key leads to: the nearest box in that direction; across counts sixfold, so that a lane is followed. */
+/**
+ * Where an arrow key leads to: the nearest box in that direction; across counts sixfold, so that a lane is followed.
+ */
 final class Walk {
     /** An arrow key. */
     enum Way {
@@ -21,9 +23,14 @@ final class Walk {
 
     static OptionalInt from(Placed placed, int box, Way way) {
         Area here = placed.boxes().get(box);
-        return IntStream.range(0, placed.boxes().size()).filter(other -> other != box && ahead(here, placed.boxes().get(other), way) > 0).boxed()
-                .min(Comparator.comparingDouble((Integer other) -> distance(here, placed.boxes().get(other), way)).thenComparingInt(other -> other))
-                .map(OptionalInt::of).orElseGet(OptionalInt::empty);
+        return IntStream.range(0, placed.boxes().size())
+                .filter(other -> other != box && ahead(here, placed.boxes().get(other), way) > 0)
+                .boxed()
+                .min(Comparator.comparingDouble(
+                                (Integer other) -> distance(here, placed.boxes().get(other), way))
+                        .thenComparingInt(other -> other))
+                .map(OptionalInt::of)
+                .orElseGet(OptionalInt::empty);
     }
 
     private static double ahead(Area here, Area other, Way way) {

@@ -54,8 +54,13 @@ public final class LiveMembers {
             if (silentSince.isPresent() || members.isEmpty()) {
                 return looked;
             }
-            Set<String> away = members.stream().filter(member -> !member.ready().equals("True")).map(Member::name).collect(Collectors.toSet());
-            int voting = (int) members.stream().filter(member -> member.role() == Role.SERVER && member.complete()).count();
+            Set<String> away = members.stream()
+                    .filter(member -> !member.ready().equals("True"))
+                    .map(Member::name)
+                    .collect(Collectors.toSet());
+            int voting = (int) members.stream()
+                    .filter(member -> member.role() == Role.SERVER && member.complete())
+                    .count();
             return looked.with(Math.min(voting, looked.servers().servers()), away);
         }
     }
@@ -103,7 +108,9 @@ public final class LiveMembers {
         return ended;
     }
 
-    /** Called by whoever opened the watch, who closes it when nobody wants it any more: the window may be gone by then. */
+    /**
+     * Called by whoever opened the watch, who closes it when nobody wants it any more: the window may be gone by then.
+     */
     private synchronized boolean keep(int which, Watching watch) {
         if (which == round) {
             watching = watch;
@@ -117,20 +124,34 @@ public final class LiveMembers {
         }
         boolean silent = sight.silence().isPresent();
         List<Member> members = silent && sight.nodes().isEmpty() ? before : members(spec, sight.nodes());
-        Optional<Instant> since = live.get().flatMap(Live::silentSince).or(() -> Optional.of(bench.clock().instant()));
+        Optional<Instant> since = live.get()
+                .flatMap(Live::silentSince)
+                .or(() -> Optional.of(bench.clock().instant()));
         live.set(Optional.of(new Live(members, silent ? since : Optional.empty(), sight.silence())));
     }
 
     private static List<Member> members(ClusterSpec spec, List<NodeStatus> nodes) {
         List<String> planned = spec.nodes().stream().map(NodeSpec::name).toList();
         return Stream.concat(
-                spec.nodes().stream().map(node -> nodes.stream().filter(status -> status.name().equals(node.name())).findFirst()
-                        .map(status -> Member.of(node, status.conditions(), status.kubeletVersion())).orElseGet(() -> Member.of(node, Map.of()))),
-                nodes.stream().filter(status -> !planned.contains(status.name())).map(LiveMembers::other)).toList();
+                        spec.nodes().stream()
+                                .map(node -> nodes.stream()
+                                        .filter(status -> status.name().equals(node.name()))
+                                        .findFirst()
+                                        .map(status -> Member.of(node, status.conditions(), status.kubeletVersion()))
+                                        .orElseGet(() -> Member.of(node, Map.of()))),
+                        nodes.stream()
+                                .filter(status -> !planned.contains(status.name()))
+                                .map(LiveMembers::other))
+                .toList();
     }
 
     private static Member other(NodeStatus node) {
-        return new Member(node.name(), node.labels().containsKey(SERVER) ? Role.SERVER : Role.AGENT, String.join(", ", node.internalIps()),
-                node.conditions().getOrDefault("Ready", Member.UNSEEN), node.conditions().getOrDefault("EtcdIsVoter", Member.UNSEEN), node.kubeletVersion());
+        return new Member(
+                node.name(),
+                node.labels().containsKey(SERVER) ? Role.SERVER : Role.AGENT,
+                String.join(", ", node.internalIps()),
+                node.conditions().getOrDefault("Ready", Member.UNSEEN),
+                node.conditions().getOrDefault("EtcdIsVoter", Member.UNSEEN),
+                node.kubeletVersion());
     }
 }

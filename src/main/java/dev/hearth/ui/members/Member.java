@@ -9,7 +9,8 @@ import java.util.Set;
 /**
  * A node of the cluster and what the API says of it.
  *
- * @param ready as the Node's condition says: {@code True}, {@code False}, {@code Unknown}, or {@code -} when it was not seen
+ * @param ready as the Node's condition says: {@code True}, {@code False}, {@code Unknown}, or {@code -} when it was not
+ *     seen
  * @param voter k3s's condition EtcdIsVoter, alike; {@code -} for agents, {@link #NO_ETCD}
  * @param version of k3s on it, alike {@code -}
  */
@@ -24,8 +25,14 @@ public record Member(String name, Role role, String address, String ready, Strin
     }
 
     static Member of(NodeSpec node, Map<String, String> conditions, String version) {
-        return new Member(node.name(), node.role(), node.address().toString(), conditions.getOrDefault("Ready", UNSEEN),
-                conditions.getOrDefault("EtcdIsVoter", node.adopted() && conditions.containsKey("Ready") ? NO_ETCD : UNSEEN), version);
+        return new Member(
+                node.name(),
+                node.role(),
+                node.address().toString(),
+                conditions.getOrDefault("Ready", UNSEEN),
+                conditions.getOrDefault(
+                        "EtcdIsVoter", node.adopted() && conditions.containsKey("Ready") ? NO_ETCD : UNSEEN),
+                version);
     }
 
     /** Whether the API has told of it. */
@@ -34,7 +41,8 @@ public record Member(String name, Role role, String address, String ready, Strin
     }
 
     public boolean complete() {
-        return ready.equals("True") && (role == Role.AGENT || Set.of("True", NO_ETCD).contains(voter));
+        return ready.equals("True")
+                && (role == Role.AGENT || Set.of("True", NO_ETCD).contains(voter));
     }
 
     /** As the API says it: {@code Ready=True EtcdIsVoter=True}. */

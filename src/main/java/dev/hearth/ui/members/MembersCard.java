@@ -19,7 +19,8 @@ import javafx.util.Subscription;
 
 /** The members, and whether what is told of them is of now. */
 public final class MembersCard extends Column {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private final Texts texts;
     private final Subscription follows;
@@ -28,7 +29,8 @@ public final class MembersCard extends Column {
      * @param page begins the ids of what is in it
      * @param before what is shown as long as nothing newer is known
      */
-    public MembersCard(String page, List<Member> before, ObservableValue<Optional<LiveMembers.Live>> source, Texts texts) {
+    public MembersCard(
+            String page, List<Member> before, ObservableValue<Optional<LiveMembers.Live>> source, Texts texts) {
         this.texts = texts;
         MembersTable table = new MembersTable(page + "-members", before, texts);
         Label now = Words.of("", "h-muted", "h-small");
@@ -42,8 +44,12 @@ public final class MembersCard extends Column {
         follows = source.subscribe(live -> {
             table.show(live.map(LiveMembers.Live::members).orElse(before));
             now.setText(live.map(this::words).orElseGet(() -> before.isEmpty() ? "" : texts.get("members.live.not")));
-            now.setGraphic(live.filter(found -> found.silentSince().isEmpty()).isPresent() ? Icon.OK.picture("h-done")
-                    : live.filter(found -> !found.withheld()).isPresent() ? Icon.WARNING.picture("h-warn") : Icon.PENDING.picture("h-waiting"));
+            now.setGraphic(
+                    live.filter(found -> found.silentSince().isEmpty()).isPresent()
+                            ? Icon.OK.picture("h-done")
+                            : live.filter(found -> !found.withheld()).isPresent()
+                                    ? Icon.WARNING.picture("h-warn")
+                                    : Icon.PENDING.picture("h-waiting"));
         });
     }
 
@@ -53,7 +59,10 @@ public final class MembersCard extends Column {
     }
 
     private String words(LiveMembers.Live live) {
-        return live.withheld() ? texts.get("members.live.withheld")
-                : live.silentSince().map(since -> texts.get("members.live.silent", Map.of("time", TIME.format(since)))).orElseGet(() -> texts.get("members.live"));
+        return live.withheld()
+                ? texts.get("members.live.withheld")
+                : live.silentSince()
+                        .map(since -> texts.get("members.live.silent", Map.of("time", TIME.format(since))))
+                        .orElseGet(() -> texts.get("members.live"));
     }
 }

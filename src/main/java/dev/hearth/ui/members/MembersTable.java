@@ -20,14 +20,15 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 
 /**
- * The nodes and what the cluster says of them. Columns are as wide as their words. Where there is no room for that, what is not known is a question
- * mark, and a name gives way before an address does.
+ * The nodes and what the cluster says of them. Columns are as wide as their words. Where there is no room for that,
+ * what is not known is a question mark, and a name gives way before an address does.
  */
 final class MembersTable extends TableView<Member> {
     private static final double ROW = 28;
     private static final double HEADER = 34;
     /** Of the style class done-members, in pixels; titles are bold, which is about as wide as a pixel more. */
     private static final double FONT = 13;
+
     private static final double PADDING = 11;
     private static final double PICTURE = 20;
     private static final double SHORTEST_NAME = 44;
@@ -45,8 +46,13 @@ final class MembersTable extends TableView<Member> {
         setAccessibleText(texts.get("members.title"));
         setColumnResizePolicy(this::share);
         setFixedCellSize(ROW);
-        getColumns().setAll(List.of(column("members.name", Member::name), column("members.role", this::role), column("members.address", Member::address),
-                column("members.ready", Member::ready), column("members.voter", MembersTable::voter)));
+        getColumns()
+                .setAll(List.of(
+                        column("members.name", Member::name),
+                        column("members.role", this::role),
+                        column("members.address", Member::address),
+                        column("members.ready", Member::ready),
+                        column("members.voter", MembersTable::voter)));
         show(members);
     }
 
@@ -97,9 +103,18 @@ final class MembersTable extends TableView<Member> {
 
     /** @param whole whether there is room for every word that a state may have */
     private double[] needs(boolean whole) {
-        double state = PICTURE + widest(Stream.of("True", "False", "Unknown").map(each -> StateCell.word(each, whole, texts)));
-        return getColumns().stream().mapToDouble(column -> PADDING + Math.max(Ruler.widest(List.of(column.getText()), Fonts.TEXT, FONT + 1),
-                STATES.contains(column.getId()) ? state : widest(getItems().stream().map(column::getCellData).map(String::valueOf)))).toArray();
+        double state =
+                PICTURE + widest(Stream.of("True", "False", "Unknown").map(each -> StateCell.word(each, whole, texts)));
+        return getColumns().stream()
+                .mapToDouble(column -> PADDING
+                        + Math.max(
+                                Ruler.widest(List.of(column.getText()), Fonts.TEXT, FONT + 1),
+                                STATES.contains(column.getId())
+                                        ? state
+                                        : widest(getItems().stream()
+                                                .map(column::getCellData)
+                                                .map(String::valueOf))))
+                .toArray();
     }
 
     private static double widest(Stream<String> words) {

@@ -45,7 +45,9 @@ final class StateCell extends TableCell<Member, String> {
             setAccessibleText(whole);
             Hint.on(this, getText().equals(whole) ? "" : whole);
         }
-        setGraphic(condition == null || empty || SILENT.contains(condition) ? null : condition.equals("True") ? Icon.OK.picture("h-done")
-                : Icon.WARNING.picture("h-warn"));
+        setGraphic(
+                condition == null || empty || SILENT.contains(condition)
+                        ? null
+                        : condition.equals("True") ? Icon.OK.picture("h-done") : Icon.WARNING.picture("h-warn"));
     }
 }

@@ -55,15 +55,25 @@ public final class PreferencesDialog {
         restart.managedProperty().bind(restart.visibleProperty());
         VBox problems = new Column();
         model.problemProperty().subscribe(problem -> {
-            problems.getChildren().setAll(problem.map(some -> new ProblemRow(some, texts)).stream().toList());
+            problems.getChildren()
+                    .setAll(problem.map(some -> new ProblemRow(some, texts)).stream()
+                            .toList());
             problems.setManaged(problem.isPresent());
         });
-        Card card = new Card(Icon.PREFERENCES, texts.get("preferences.title"),
+        Card card = new Card(
+                Icon.PREFERENCES,
+                texts.get("preferences.title"),
                 row("theme", look),
-                row("language", choice("language", Preferences.Language.class, now.language(), Preferences::withLanguage)),
+                row(
+                        "language",
+                        choice("language", Preferences.Language.class, now.language(), Preferences::withLanguage)),
                 row("motion", choice("motion", Preferences.Movement.class, now.movement(), Preferences::withMovement)),
-                row("proxy", proxy()), row("data", data()), Words.of(texts.get("preferences.data.hint"), "h-small", "h-muted", "h-under-field"),
-                        restart, problems, buttons);
+                row("proxy", proxy()),
+                row("data", data()),
+                Words.of(texts.get("preferences.data.hint"), "h-small", "h-muted", "h-under-field"),
+                restart,
+                problems,
+                buttons);
         return new Dialog("preferences-dialog", card, look, close);
     }
 
@@ -73,12 +83,16 @@ public final class PreferencesDialog {
         return row;
     }
 
-    private <E extends Enum<E>> ComboBox<E> choice(String key, Class<E> type, E now, BiFunction<Preferences, E, Preferences> with) {
+    private <E extends Enum<E>> ComboBox<E> choice(
+            String key, Class<E> type, E now, BiFunction<Preferences, E, Preferences> with) {
         return box(key, type, now, chosen -> model.change(some -> with.apply(some, chosen)));
     }
 
     private <E extends Enum<E>> ComboBox<E> box(String key, Class<E> type, E now, Consumer<E> chosen) {
-        ComboBox<E> box = new Dropdown<>("preferences-" + key, texts.get("preferences." + key), texts.get("help.preferences"),
+        ComboBox<E> box = new Dropdown<>(
+                "preferences-" + key,
+                texts.get("preferences." + key),
+                texts.get("help.preferences"),
                 each -> texts.get("preferences." + key + "." + each.name().toLowerCase(Locale.ROOT)));
         box.setMaxWidth(Double.MAX_VALUE);
         box.getItems().setAll(type.getEnumConstants());
@@ -112,7 +126,8 @@ public final class PreferencesDialog {
             case NONE -> Optional.of(ProxyChoice.NONE);
             case OWN -> ProxyChoice.parse(own.getText()).filter(choice -> choice.kind() == ProxyChoice.Kind.OWN);
         };
-        own.pseudoClassStateChanged(Styles.STATE_DANGER, wanted.isEmpty() && !own.getText().isBlank());
+        own.pseudoClassStateChanged(
+                Styles.STATE_DANGER, wanted.isEmpty() && !own.getText().isBlank());
         wanted.ifPresent(choice -> model.change(some -> some.withProxy(choice)));
     }
 
@@ -124,12 +139,21 @@ public final class PreferencesDialog {
         path.setAccessibleHelp(texts.get("preferences.data.hint"));
         Words.exact(path).getStyleClass().add("h-small");
         HBox.setHgrow(path, Priority.ALWAYS);
-        Button open = Buttons.of("preferences-data-open", Icon.OPEN, texts.get("preferences.data.open"), () -> desktop.show(model.data()));
-        Button change = Buttons.says(Buttons.of("preferences-data-change", Icon.WOULD_CHANGE, texts.get("preferences.data.change"),
-                () -> desktop.folder(texts.get("preferences.data")).ifPresent(folder -> {
-                    model.change(some -> some.withData(Optional.of(folder)));
-                    path.setText(model.data().toString());
-                })), texts.get("help.preferences-data"));
+        Button open = Buttons.of(
+                "preferences-data-open",
+                Icon.OPEN,
+                texts.get("preferences.data.open"),
+                () -> desktop.show(model.data()));
+        Button change = Buttons.says(
+                Buttons.of(
+                        "preferences-data-change",
+                        Icon.WOULD_CHANGE,
+                        texts.get("preferences.data.change"),
+                        () -> desktop.folder(texts.get("preferences.data")).ifPresent(folder -> {
+                            model.change(some -> some.withData(Optional.of(folder)));
+                            path.setText(model.data().toString());
+                        })),
+                texts.get("help.preferences-data"));
         return new HBox(8, path, open, change);
     }
 }

@@ -76,7 +76,8 @@ public final class PreferencesViewModel {
 
     /** Whether something holds only when Hearth is started again. */
     ObservableValue<Boolean> restartProperty() {
-        return current.map(now -> now.language() != atStart.language() || !now.data().equals(atStart.data()));
+        return current.map(
+                now -> now.language() != atStart.language() || !now.data().equals(atStart.data()));
     }
 
     Path data() {

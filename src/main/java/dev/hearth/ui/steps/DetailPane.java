@@ -44,7 +44,9 @@ public final class DetailPane extends Scroll {
         setHbarPolicy(ScrollBarPolicy.NEVER);
         setAccessibleText(texts().get("run.detail"));
         // Told anew in every layout: what is bound to that itself asks for the next one, for ever.
-        viewportBoundsProperty().addListener((all, was, is) -> room.set(Math.max(0, is.getWidth() - content.snappedLeftInset() - content.snappedRightInset())));
+        viewportBoundsProperty()
+                .addListener((all, was, is) -> room.set(
+                        Math.max(0, is.getWidth() - content.snappedLeftInset() - content.snappedRightInset())));
         detail.addListener((property, was, is) -> {
             if (is.isPresent() && was.filter(is.get()::reads).isPresent()) {
                 // Once a second in a run: labels that stay cost nothing.
@@ -107,7 +109,12 @@ public final class DetailPane extends Scroll {
         Label title = label(cause.title(), "h-strong");
         title.setGraphic(Icon.WARNING.picture("h-warn"));
         title.setId("run-hint-title");
-        VBox hint = new Column(7, label(texts().get("run.hint"), "run-fact-name"), title, label(cause.found(), "run-fact"), part("fix", cause.fix()),
+        VBox hint = new Column(
+                7,
+                label(texts().get("run.hint"), "run-fact-name"),
+                title,
+                label(cause.found(), "run-fact"),
+                part("fix", cause.fix()),
                 label(texts().get("run.hint.waits"), "h-muted", "h-small"));
         addSaid(hint, said);
         hint.setId("run-hint");
@@ -124,7 +131,8 @@ public final class DetailPane extends Scroll {
         card.getStyleClass().add("run-problem");
         // In sight without scrolling: nowhere else are these buttons while the card is shown.
         card.getChildren().addAll(remedies.get());
-        card.getChildren().addAll(part("fix", problem.fix()), part("required", problem.required()), part("why", problem.why()));
+        card.getChildren()
+                .addAll(part("fix", problem.fix()), part("required", problem.required()), part("why", problem.why()));
         addSaid(card, said);
         VBox.setVgrow(card, Priority.NEVER);
         return card;
@@ -132,7 +140,11 @@ public final class DetailPane extends Scroll {
 
     private void addSaid(VBox card, String said) {
         if (!said.isBlank()) {
-            card.getChildren().add(new Column(1, label(texts().get("run.problem.said"), "run-fact-name"), label(said, "h-mono", "h-small")));
+            card.getChildren()
+                    .add(new Column(
+                            1,
+                            label(texts().get("run.problem.said"), "run-fact-name"),
+                            label(said, "h-mono", "h-small")));
         }
     }
 

@@ -18,21 +18,49 @@ import java.util.stream.Stream;
  * @param said the machine's own words on the failure or what hinders; may be empty
  */
 public record StepDetail(
-        int ordinal, String title, String place, StepStatus status, boolean slow, List<Fact> facts, Optional<ProblemText> hindrance,
-                Optional<ProblemText> problem, String said) {
+        int ordinal,
+        String title,
+        String place,
+        StepStatus status,
+        boolean slow,
+        List<Fact> facts,
+        Optional<ProblemText> hindrance,
+        Optional<ProblemText> problem,
+        String said) {
     public StepDetail {
         facts = List.copyOf(facts);
     }
 
     /** Whether nothing but the words of its facts is different, as when only time has passed. */
     boolean reads(StepDetail other) {
-        return facts.stream().map(Fact::kind).toList().equals(other.facts.stream().map(Fact::kind).toList())
-                && equals(new StepDetail(other.ordinal, other.title, other.place, other.status, other.slow, facts, other.hindrance, other.problem, other.said));
+        return facts.stream()
+                        .map(Fact::kind)
+                        .toList()
+                        .equals(other.facts.stream().map(Fact::kind).toList())
+                && equals(new StepDetail(
+                        other.ordinal,
+                        other.title,
+                        other.place,
+                        other.status,
+                        other.slow,
+                        facts,
+                        other.hindrance,
+                        other.problem,
+                        other.said));
     }
 
     /** With a fact before the others. */
     public StepDetail first(Fact fact) {
-        return new StepDetail(ordinal, title, place, status, slow, Stream.concat(Stream.of(fact), facts.stream()).toList(), hindrance, problem, said);
+        return new StepDetail(
+                ordinal,
+                title,
+                place,
+                status,
+                slow,
+                Stream.concat(Stream.of(fact), facts.stream()).toList(),
+                hindrance,
+                problem,
+                said);
     }
 
     /**

@@ -30,7 +30,8 @@ import java.util.stream.IntStream;
 
 /** Says what a run knows of a step. */
 public final class StepDetails {
-    private static final Set<ProblemCode> LOCKED = Set.of(ProblemCode.CLUSTER_BUSY, ProblemCode.CLUSTER_LOCK_STALE, ProblemCode.CLUSTER_TAKEN_OVER);
+    private static final Set<ProblemCode> LOCKED =
+            Set.of(ProblemCode.CLUSTER_BUSY, ProblemCode.CLUSTER_LOCK_STALE, ProblemCode.CLUSTER_TAKEN_OVER);
 
     private final Plan plan;
     private final PlanWords words;
@@ -48,16 +49,50 @@ public final class StepDetails {
         StepInfo info = plan.info(ordinal);
         List<Fact> facts = new ArrayList<>();
         add(facts, "wait", doing(info, state, now), false);
-        add(facts, "blocked", state.skippedBy().flatMap(plan::ordinal).map(by -> words.stepInLane(plan.info(by))).orElse(""), false);
+        add(
+                facts,
+                "blocked",
+                state.skippedBy()
+                        .flatMap(plan::ordinal)
+                        .map(by -> words.stepInLane(plan.info(by)))
+                        .orElse(""),
+                false);
         add(facts, "evidence", words.said(state.evidence()), true);
         add(facts, "why", words.said(state.work().why()), true);
-        add(facts, "changes", state.work().changes().stream().map(this::change).collect(Collectors.joining("\n")), false);
-        add(facts, "took", state.took().filter(took -> state.status().ready())
-                .map(took -> words.texts().get("run.took", Map.of("took", PlanWords.watch(took), "usually", PlanWords.watch(info.usually())))).orElse(""), false);
-        add(facts, "after", info.edges().stream().map(edge -> edge(edge, evidence)).collect(Collectors.joining("\n")), false);
-        return new StepDetail(ordinal, words.step(info), words.lane(Optional.ofNullable(info.node()).orElse(GraphModel.CLUSTER)), state.status(),
-                slow(info, state, now), facts, state.hindrance().map(problem -> ProblemText.of(problem, words.texts())), state.problem()
-                        .map(this::now).map(problem -> ProblemText.of(problem, words.texts())),
+        add(
+                facts,
+                "changes",
+                state.work().changes().stream().map(this::change).collect(Collectors.joining("\n")),
+                false);
+        add(
+                facts,
+                "took",
+                state.took()
+                        .filter(took -> state.status().ready())
+                        .map(took -> words.texts()
+                                .get(
+                                        "run.took",
+                                        Map.of(
+                                                "took",
+                                                PlanWords.watch(took),
+                                                "usually",
+                                                PlanWords.watch(info.usually()))))
+                        .orElse(""),
+                false);
+        add(
+                facts,
+                "after",
+                info.edges().stream().map(edge -> edge(edge, evidence)).collect(Collectors.joining("\n")),
+                false);
+        return new StepDetail(
+                ordinal,
+                words.step(info),
+                words.lane(Optional.ofNullable(info.node()).orElse(GraphModel.CLUSTER)),
+                state.status(),
+                slow(info, state, now),
+                facts,
+                state.hindrance().map(problem -> ProblemText.of(problem, words.texts())),
+                state.problem().map(this::now).map(problem -> ProblemText.of(problem, words.texts())),
                 state.problem().or(state::hindrance).map(Problem::detail).orElse(""));
     }
 
@@ -66,9 +101,17 @@ public final class StepDetails {
         if (!state.status().running()) {
             return "";
         }
-        Map<String, String> values = Map.of("polled", words.said(state.poll().polled()), "answer", state.poll().answer().isBlank() ? "-"
-                : words.said(state.poll().answer()),
-                "elapsed", PlanWords.watch(elapsed(state, now)), "usually", PlanWords.watch(info.usually()), "note", words.said(state.progress().note()));
+        Map<String, String> values = Map.of(
+                "polled",
+                words.said(state.poll().polled()),
+                "answer",
+                state.poll().answer().isBlank() ? "-" : words.said(state.poll().answer()),
+                "elapsed",
+                PlanWords.watch(elapsed(state, now)),
+                "usually",
+                PlanWords.watch(info.usually()),
+                "note",
+                words.said(state.progress().note()));
         if (state.poll().looks() > 0 && state.status() != StepStatus.ACTING) {
             return words.texts().get("run.wait.polling", values);
         }
@@ -82,19 +125,34 @@ public final class StepDetails {
             return "";
         }
         int shown = atWork[atWork.length - 1];
-        String text = words.texts().get("run.now", Map.of("step", words.stepInLane(plan.info(shown)), "doing", doing(plan.info(shown), run.step(shown), instant)));
-        return atWork.length == 1 ? text : words.texts().get("run.now.more", Map.of("now", text, "more", Integer.toString(atWork.length - 1)));
+        String text = words.texts()
+                .get(
+                        "run.now",
+                        Map.of(
+                                "step",
+                                words.stepInLane(plan.info(shown)),
+                                "doing",
+                                doing(plan.info(shown), run.step(shown), instant)));
+        return atWork.length == 1
+                ? text
+                : words.texts().get("run.now.more", Map.of("now", text, "more", Integer.toString(atWork.length - 1)));
     }
 
     /** What a run came to, or what stopped it from outside. */
     public String end(RunState run) {
-        return run.problem().map(problem -> ProblemText.of(problem, words.texts()).found()).orElseGet(() -> counts(run) + returning(run));
+        return run.problem()
+                .map(problem -> ProblemText.of(problem, words.texts()).found())
+                .orElseGet(() -> counts(run) + returning(run));
     }
 
     /** That a node which has left comes back by itself, where it was not reached. */
     private String returning(RunState run) {
-        return IntStream.range(0, plan.size()).mapToObj(ordinal -> Unreached.in(run.step(ordinal).evidence())).flatMap(Optional::stream).findFirst()
-                .map(node -> ". " + words.texts().get("removal.returns", Map.of("node", node))).orElse("");
+        return IntStream.range(0, plan.size())
+                .mapToObj(ordinal -> Unreached.in(run.step(ordinal).evidence()))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(node -> ". " + words.texts().get("removal.returns", Map.of("node", node)))
+                .orElse("");
     }
 
     /** What a run came to: {@code 2 done, 29 in place already}; nothing is said of what there is none of. */
@@ -104,17 +162,27 @@ public final class StepDetails {
         counts.put("satisfied", run.count(StepStatus.SATISFIED));
         counts.put("failed", run.count(StepStatus.FAILED));
         counts.put("skipped", run.count(StepStatus.SKIPPED) + run.count(StepStatus.CANCELLED));
-        return counts.entrySet().stream().filter(count -> count.getValue() > 0)
-                .map(count -> words.texts().get("run.end." + count.getKey(), Map.of("count", Integer.toString(count.getValue()))))
+        return counts.entrySet().stream()
+                .filter(count -> count.getValue() > 0)
+                .map(count -> words.texts()
+                        .get("run.end." + count.getKey(), Map.of("count", Integer.toString(count.getValue()))))
                 .collect(Collectors.joining(", "));
     }
 
-    /** Why a run has failed; what keeps every step from acting is said once, whichever server it was heard from and when. */
+    /**
+     * Why a run has failed; what keeps every step from acting is said once, whichever server it was heard from and
+     * when.
+     */
     public List<Problem> problems(RunState run) {
         List<Problem> all = new ArrayList<>(run.problem().stream().toList());
-        plan.steps().forEach(step -> plan.ordinal(step.info().id()).ifPresent(ordinal -> run.step(ordinal).problem().ifPresent(all::add)));
+        plan.steps()
+                .forEach(step -> plan.ordinal(step.info().id())
+                        .ifPresent(ordinal -> run.step(ordinal).problem().ifPresent(all::add)));
         Set<Object> said = new HashSet<>();
-        return all.stream().map(this::now).filter(problem -> said.add(LOCKED.contains(problem.code()) ? problem.code() : problem)).toList();
+        return all.stream()
+                .map(this::now)
+                .filter(problem -> said.add(LOCKED.contains(problem.code()) ? problem.code() : problem))
+                .toList();
     }
 
     private Problem now(Problem problem) {
@@ -126,7 +194,13 @@ public final class StepDetails {
     }
 
     private static boolean slow(StepInfo info, StepState state, Instant now) {
-        return state.status().running() && elapsed(state, now).compareTo(info.usually().multipliedBy(3).dividedBy(2).plusSeconds(5)) > 0;
+        return state.status().running()
+                && elapsed(state, now)
+                                .compareTo(info.usually()
+                                        .multipliedBy(3)
+                                        .dividedBy(2)
+                                        .plusSeconds(5))
+                        > 0;
     }
 
     private String change(Change change) {
@@ -135,8 +209,13 @@ public final class StepDetails {
 
     private String edge(Edge edge, IntFunction<String> evidence) {
         String met = plan.ordinal(edge.on()).map(evidence::apply).orElse("");
-        String on = plan.ordinal(edge.on()).map(ordinal -> words.stepInLane(plan.info(ordinal))).orElse(edge.on().value());
-        return words.texts().get(met.isBlank() ? "run.edge" : "run.edge.met", Map.of("step", on, "why", words.why(edge.why()), "evidence", words.said(met)));
+        String on = plan.ordinal(edge.on())
+                .map(ordinal -> words.stepInLane(plan.info(ordinal)))
+                .orElse(edge.on().value());
+        return words.texts()
+                .get(
+                        met.isBlank() ? "run.edge" : "run.edge.met",
+                        Map.of("step", on, "why", words.why(edge.why()), "evidence", words.said(met)));
     }
 
     private static void add(List<Fact> facts, String kind, String text, boolean exact) {

@@ -23,8 +23,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds host keys that nobody has confirmed, asks, and pins them; then goes on with what wanted to connect. One question is asked after the
- * other; a machine that shows another key than before has one of its own. Used on the window's thread alone.
+ * Finds host keys that nobody has confirmed, asks, and pins them; then goes on with what wanted to connect. One
+ * question is asked after the other; a machine that shows another key than before has one of its own. Used on the
+ * window's thread alone.
  */
 public final class HostKeyCheck {
     private final RemoteHosts hosts;
@@ -51,8 +52,8 @@ public final class HostKeyCheck {
     /**
      * Asks all nodes at once for their keys, their jump hosts before them: what is behind one cannot be asked sooner.
      *
-     * @param then runs on the window's thread: true when nothing is unconfirmed any more. A node that cannot be asked counts as
-     *     confirmed: whoever connects to it finds out why.
+     * @param then runs on the window's thread: true when nothing is unconfirmed any more. A node that cannot be asked
+     *     counts as confirmed: whoever connects to it finds out why.
      */
     public void ensure(List<NodeSpec> nodes, Work work, Consumer<Boolean> then) {
         Map<SshAccess, String> jumps = new LinkedHashMap<>();
@@ -105,7 +106,12 @@ public final class HostKeyCheck {
         machines.forEach((access, node) -> work.run(() -> {
             unknown(node, access).ifPresent(key -> answers.put(access, key));
             if (silent.decrementAndGet() == 0) {
-                work.tell(() -> judge(machines.keySet().stream().flatMap(each -> Optional.ofNullable(answers.get(each)).stream()).toList(), work, then));
+                work.tell(() -> judge(
+                        machines.keySet().stream()
+                                .flatMap(each -> Optional.ofNullable(answers.get(each)).stream())
+                                .toList(),
+                        work,
+                        then));
             }
         }));
     }
@@ -118,13 +124,18 @@ public final class HostKeyCheck {
         List<UnknownKey> first = keys.stream().filter(key -> !key.changed()).toList();
         List<UnknownKey> now = first.isEmpty() ? keys.subList(0, 1) : first;
         List<UnknownKey> later = keys.stream().filter(key -> !now.contains(key)).toList();
-        open.add(new Asked(new TrustQuestion(words, now, yes -> answered(now, yes, work, pinned -> {
-            if (pinned) {
-                judge(later, work, then);
-            } else {
-                then.accept(false);
-            }
-        })), work));
+        open.add(new Asked(
+                new TrustQuestion(
+                        words,
+                        now,
+                        yes -> answered(now, yes, work, pinned -> {
+                            if (pinned) {
+                                judge(later, work, then);
+                            } else {
+                                then.accept(false);
+                            }
+                        })),
+                work));
         askNext();
     }
 
@@ -156,7 +167,9 @@ public final class HostKeyCheck {
     private Optional<UnknownKey> unknown(String node, SshAccess access) {
         try {
             HostKey key = hosts.hostKey(access);
-            return key.trust() == HostKey.Trust.PINNED ? Optional.empty() : Optional.of(new UnknownKey(node, access, key));
+            return key.trust() == HostKey.Trust.PINNED
+                    ? Optional.empty()
+                    : Optional.of(new UnknownKey(node, access, key));
         } catch (ProblemException e) {
             return Optional.empty();
         } catch (InterruptedException e) {

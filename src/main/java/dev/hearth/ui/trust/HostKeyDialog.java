@@ -23,8 +23,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /**
- * Shows fingerprints to compare with the machines' own, over a page, which waits behind it, or in the place of a dialog. Another key than before is
- * taken only from somebody who says that the machine was replaced.
+ * Shows fingerprints to compare with the machines' own, over a page, which waits behind it, or in the place of a
+ * dialog. Another key than before is taken only from somebody who says that the machine was replaced.
  */
 public final class HostKeyDialog {
     private final Texts texts;
@@ -35,9 +35,12 @@ public final class HostKeyDialog {
 
     /** Asks there whenever there is a question. */
     public static void in(Overlay place, ObservableValue<Optional<TrustQuestion>> question, Texts texts) {
-        question.addListener((all, was,
-                is) -> is.ifPresentOrElse(some -> place.show(some.changed() ? new HostKeyDialog(texts).changed(some) : new HostKeyDialog(texts)
-                .dialog(some)), place::hide));
+        question.addListener((all, was, is) -> is.ifPresentOrElse(
+                some -> place.show(
+                        some.changed()
+                                ? new HostKeyDialog(texts).changed(some)
+                                : new HostKeyDialog(texts).dialog(some)),
+                place::hide));
     }
 
     /** The careful answer has the focus. */
@@ -47,15 +50,20 @@ public final class HostKeyDialog {
         // As high as its rows, or as there is room for.
         Scroll all = Scroll.of(keys);
         all.setMinHeight(60);
-        Card card = new Card(Icon.KEY, texts.get(question.words() + (question.keys().size() == 1 ? ".title.one" : ".title")),
-                Words.of(texts.get(question.words() + ".explain")), all, Words.of(texts.get(question.words() + ".how"), "h-muted", "h-small"));
+        Card card = new Card(
+                Icon.KEY,
+                texts.get(question.words() + (question.keys().size() == 1 ? ".title.one" : ".title")),
+                Words.of(texts.get(question.words() + ".explain")),
+                all,
+                Words.of(texts.get(question.words() + ".how"), "h-muted", "h-small"));
         return answered(card, question, trust(question, "host-key.trust", Styles.ACCENT));
     }
 
     private Dialog changed(TrustQuestion question) {
         UnknownKey key = question.keys().getFirst();
         String words = question.words() + ".changed";
-        Map<String, String> values = Map.of("node", name(key), "kind", kind(key.key().type()));
+        Map<String, String> values =
+                Map.of("node", name(key), "kind", kind(key.key().type()));
         CheckBox sure = new CheckBox(texts.get(words + ".sure", values));
         sure.setId("host-key-sure");
         sure.setWrapText(true);
@@ -63,10 +71,20 @@ public final class HostKeyDialog {
         sure.setAccessibleHelp(texts.get("help.host-key-sure"));
         Button trust = trust(question, "host-key.changed.trust", Styles.DANGER);
         trust.disableProperty().bind(sure.selectedProperty().not());
-        VBox keys = new Column(5, head(key), Words.of(texts.get("host-key.changed.before"), "h-small"), fingerprint(key, "before", String.join(", ", key.key().pinned())),
-                Words.of(texts.get("host-key.changed.now"), "h-small"), fingerprint(key, "now", key.key().fingerprint()));
-        Card card = new Card(Icon.WARNING, texts.get(words + ".title", values), Words.of(texts.get(words + ".explain", values)), keys,
-                Words.of(texts.get(words + ".how", values), "h-muted", "h-small"), sure);
+        VBox keys = new Column(
+                5,
+                head(key),
+                Words.of(texts.get("host-key.changed.before"), "h-small"),
+                fingerprint(key, "before", String.join(", ", key.key().pinned())),
+                Words.of(texts.get("host-key.changed.now"), "h-small"),
+                fingerprint(key, "now", key.key().fingerprint()));
+        Card card = new Card(
+                Icon.WARNING,
+                texts.get(words + ".title", values),
+                Words.of(texts.get(words + ".explain", values)),
+                keys,
+                Words.of(texts.get(words + ".how", values), "h-muted", "h-small"),
+                sure);
         card.getStyleClass().add("h-trouble");
         return answered(card, question, trust);
     }
@@ -77,7 +95,13 @@ public final class HostKeyDialog {
     }
 
     private Button trust(TrustQuestion question, String text, String style) {
-        Button trust = Buttons.says(Buttons.of("host-key-trust", Icon.CHECK, texts.get(text), () -> question.answer().accept(true), style),
+        Button trust = Buttons.says(
+                Buttons.of(
+                        "host-key-trust",
+                        Icon.CHECK,
+                        texts.get(text),
+                        () -> question.answer().accept(true),
+                        style),
                 texts.get("help.host-key-trust"));
         // The second half of a double click was for the question before, which had its button here too.
         trust.addEventFilter(MouseEvent.MOUSE_PRESSED, press -> {
@@ -89,12 +113,17 @@ public final class HostKeyDialog {
     }
 
     private Dialog answered(Card card, TrustQuestion question, Button trust) {
-        Button refuse = Buttons.of("host-key-refuse", Icon.CANCELLED, texts.get("host-key.refuse"), () -> question.answer().accept(false));
+        Button refuse = Buttons.of(
+                "host-key-refuse",
+                Icon.CANCELLED,
+                texts.get("host-key.refuse"),
+                () -> question.answer().accept(false));
         HBox buttons = new HBox(8, Words.gap(), refuse, trust);
         buttons.setAlignment(Pos.CENTER_RIGHT);
         card.getChildren().add(buttons);
         card.setSpacing(14);
-        return new Dialog("host-key-dialog", card, refuse, () -> question.answer().accept(false));
+        return new Dialog(
+                "host-key-dialog", card, refuse, () -> question.answer().accept(false));
     }
 
     private String name(UnknownKey unknown) {
@@ -102,7 +131,13 @@ public final class HostKeyDialog {
     }
 
     private VBox row(UnknownKey unknown) {
-        return new Column(5, head(unknown), fingerprint(unknown, unknown.node().isEmpty() ? "jump" : unknown.node(), unknown.key().fingerprint()));
+        return new Column(
+                5,
+                head(unknown),
+                fingerprint(
+                        unknown,
+                        unknown.node().isEmpty() ? "jump" : unknown.node(),
+                        unknown.key().fingerprint()));
     }
 
     private TextField fingerprint(UnknownKey unknown, String id, String text) {
@@ -110,14 +145,25 @@ public final class HostKeyDialog {
         fingerprint.setEditable(false);
         fingerprint.setId("fingerprint-" + id);
         Words.exact(fingerprint);
-        fingerprint.setAccessibleText(texts.get("host-key.fingerprint", Map.of("node", name(unknown),
-                "host", unknown.access().host(), "type", unknown.key().type())));
+        fingerprint.setAccessibleText(texts.get(
+                "host-key.fingerprint",
+                Map.of(
+                        "node",
+                        name(unknown),
+                        "host",
+                        unknown.access().host(),
+                        "type",
+                        unknown.key().type())));
         return fingerprint;
     }
 
     private HBox head(UnknownKey unknown) {
-        HBox head = new HBox(8, Icon.NODE.picture("h-accent"), Words.line(name(unknown), "h-strong"),
-                Words.line(unknown.access().destination(), "h-mono", "h-small", "h-muted"), Words.gap(),
+        HBox head = new HBox(
+                8,
+                Icon.NODE.picture("h-accent"),
+                Words.line(name(unknown), "h-strong"),
+                Words.line(unknown.access().destination(), "h-mono", "h-small", "h-muted"),
+                Words.gap(),
                 Words.line(unknown.key().type(), "h-mono", "h-small", "h-muted"));
         head.setAlignment(Pos.CENTER_LEFT);
         return head;

@@ -22,8 +22,8 @@ import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 
 /**
- * The way on where a machine shows another host key than before: a button that compares the two, and goes on when the new one is trusted. Used on
- * the window's thread alone.
+ * The way on where a machine shows another host key than before: a button that compares the two, and goes on when the
+ * new one is trusted. Used on the window's thread alone.
  */
 public final class NewKeys {
     private final PageContext context;
@@ -52,9 +52,19 @@ public final class NewKeys {
      * @param spec whose machines they are
      * @param then goes on; not called when a key was refused
      */
-    public Button button(String id, ObservableValue<List<Problem>> problems, Supplier<Optional<ClusterSpec>> spec, Runnable then, String... styleClasses) {
+    public Button button(
+            String id,
+            ObservableValue<List<Problem>> problems,
+            Supplier<Optional<ClusterSpec>> spec,
+            Runnable then,
+            String... styleClasses) {
         Texts texts = context.texts();
-        Button button = Buttons.of(id, Icon.KEY, texts.get("host-key.compare"), () -> spec.get().ifPresent(some -> ask(some, problems.getValue(), then)), styleClasses);
+        Button button = Buttons.of(
+                id,
+                Icon.KEY,
+                texts.get("host-key.compare"),
+                () -> spec.get().ifPresent(some -> ask(some, problems.getValue(), then)),
+                styleClasses);
         Buttons.says(button, texts.get("help.host-key-compare"));
         button.setMinWidth(Region.USE_PREF_SIZE);
         button.textProperty().bind(waits.map(on -> texts.get(on ? "host-key.asking" : "host-key.compare")));
@@ -72,7 +82,10 @@ public final class NewKeys {
         if (asking.get().isPresent()) {
             return;
         }
-        List<String> hosts = problems.stream().filter(NewKeys::changed).map(problem -> problem.args().getOrDefault("host", "")).toList();
+        List<String> hosts = problems.stream()
+                .filter(NewKeys::changed)
+                .map(problem -> problem.args().getOrDefault("host", ""))
+                .toList();
         Work work = new Work(context.background(), context.ui());
         asking.set(Optional.of(work));
         keys.ensure(spec.nodes().stream().filter(node -> behind(node, hosts)).toList(), work, trusted -> {

@@ -8,7 +8,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
-/** What the window does later. Once its scheduler is shut down there is no later: what is asked for then is forgotten. */
+/**
+ * What the window does later. Once its scheduler is shut down there is no later: what is asked for then is forgotten.
+ */
 record Delays(ScheduledExecutorService later) implements Autosave.Delay {
     @Override
     public Runnable after(Duration wait, Runnable task) {

@@ -6,7 +6,10 @@ import javafx.animation.AnimationTimer;
 import javafx.scene.Scene;
 import org.jspecify.annotations.Nullable;
 
-/** Waits until two frames were drawn in which something can be seen: then whoever looks has seen it. On the window's thread. */
+/**
+ * Waits until two frames were drawn in which something can be seen: then whoever looks has seen it. On the window's
+ * thread.
+ */
 final class Frames extends AnimationTimer {
     /** A CSS selector of what must be in the window when the start is measured (installers/measure). */
     private static final String MEASURE = "hearth.measure";
@@ -28,7 +31,9 @@ final class Frames extends AnimationTimer {
     static void measure(Scene scene) {
         @Nullable String selector = System.getProperty(MEASURE);
         if (selector != null) {
-            drawn(() -> scene.lookup(selector) != null, () -> System.out.println("second-frame " + System.currentTimeMillis()));
+            drawn(
+                    () -> scene.lookup(selector) != null,
+                    () -> System.out.println("second-frame " + System.currentTimeMillis()));
         }
     }
 

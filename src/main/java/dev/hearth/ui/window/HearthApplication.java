@@ -33,7 +33,8 @@ public final class HearthApplication extends Application {
     private static volatile Runnable end = () -> {};
 
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
-    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("later").factory());
+    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("later").factory());
     private @Nullable HearthWindow window;
 
     /**
@@ -58,8 +59,14 @@ public final class HearthApplication extends Application {
     public void start(Stage stage) {
         Workbenches factory = Objects.requireNonNull(benches, "open() sets it");
         Texts texts = Texts.in(Locale.getDefault());
-        Surroundings around = new Surroundings(texts, UiThread.executor(), background, new Delays(later), InstantSource.system(),
-                new FrameRelay(), new OwnDesktop(getHostServices(), stage, factory.desktop()));
+        Surroundings around = new Surroundings(
+                texts,
+                UiThread.executor(),
+                background,
+                new Delays(later),
+                InstantSource.system(),
+                new FrameRelay(),
+                new OwnDesktop(getHostServices(), stage, factory.desktop()));
         HearthWindow opened = new HearthWindow(factory, around, Theme.ofSystem(), WIDTH, HEIGHT);
         window = opened;
         UiThread.whenSystemDarkChanges(dark -> opened.system(dark ? Theme.DARK : Theme.LIGHT));

@@ -19,7 +19,10 @@ import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 
-/** What is in the window, in one theme: the session of the real home, and one of practice in its place. On the window's thread. */
+/**
+ * What is in the window, in one theme: the session of the real home, and one of practice in its place. On the window's
+ * thread.
+ */
 public final class HearthWindow implements Switchboard {
     private final Workbenches benches;
     private final Surroundings around;
@@ -34,6 +37,7 @@ public final class HearthWindow implements Switchboard {
     private Session session;
     /** Whether a homelab to practise on is being made, in the background. */
     private boolean entering;
+
     private final Piecemeal entry = new Piecemeal();
 
     /**
@@ -69,11 +73,13 @@ public final class HearthWindow implements Switchboard {
     }
 
     private void heed(Preferences wanted) {
-        scene.getPreferences().setReducedMotion(switch (wanted.movement()) {
-            case SYSTEM -> null;
-            case REDUCED -> true;
-            case FULL -> false;
-        });
+        scene.getPreferences()
+                .setReducedMotion(
+                        switch (wanted.movement()) {
+                            case SYSTEM -> null;
+                            case REDUCED -> true;
+                            case FULL -> false;
+                        });
         dress();
     }
 
@@ -166,7 +172,8 @@ public final class HearthWindow implements Switchboard {
 
     @Override
     public void wear(Theme wanted) {
-        preferences.change(some -> some.withLook(wanted == Theme.LIGHT ? Preferences.Look.LIGHT : Preferences.Look.DARK));
+        preferences.change(
+                some -> some.withLook(wanted == Theme.LIGHT ? Preferences.Look.LIGHT : Preferences.Look.DARK));
     }
 
     @Override
@@ -180,7 +187,8 @@ public final class HearthWindow implements Switchboard {
      * @return false where that start needs a window of its own
      */
     public boolean visited(Optional<Path> plan) {
-        if (plan.isPresent() && (session != home || home.wizard().currentProperty().get() != PageId.WELCOME)) {
+        if (plan.isPresent()
+                && (session != home || home.wizard().currentProperty().get() != PageId.WELCOME)) {
             return false;
         }
         if (scene.getWindow() instanceof Stage stage) {
@@ -201,8 +209,8 @@ public final class HearthWindow implements Switchboard {
     }
 
     /**
-     * Whether the window may close now. In a run the user is asked first, and so where what was entered cannot be saved; {@code close} is
-     * called when that is the answer.
+     * Whether the window may close now. In a run the user is asked first, and so where what was entered cannot be
+     * saved; {@code close} is called when that is the answer.
      */
     public boolean mayClose(Window owner, Runnable close) {
         Runnable part = () -> {

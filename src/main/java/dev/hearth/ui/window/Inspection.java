@@ -19,7 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Looks at an open window as a person would who clicks through it: every page is drawn, and practice builds its cluster. Not on the window's thread.
+ * Looks at an open window as a person would who clicks through it: every page is drawn, and practice builds its
+ * cluster. Not on the window's thread.
  */
 public final class Inspection {
     private static final long PATIENCE_SECONDS = 120;
@@ -35,7 +36,8 @@ public final class Inspection {
     }
 
     /**
-     * Draws every page there is, with what the session has on it: first piece by piece, as it happens while somebody uses the window, then whole.
+     * Draws every page there is, with what the session has on it: first piece by piece, as it happens while somebody
+     * uses the window, then whole.
      *
      * @return how long each kept the window's thread from everything else at most
      */
@@ -75,7 +77,10 @@ public final class Inspection {
     private static Optional<PageId> busy(Map<PageId, Duration> most, Supplier<Optional<PageId>> work) {
         long begun = System.nanoTime();
         Optional<PageId> page = work.get();
-        page.ifPresent(id -> most.merge(id, Duration.ofNanos(System.nanoTime() - begun), (one, other) -> one.compareTo(other) > 0 ? one : other));
+        page.ifPresent(id -> most.merge(
+                id,
+                Duration.ofNanos(System.nanoTime() - begun),
+                (one, other) -> one.compareTo(other) > 0 ? one : other));
         return page;
     }
 
@@ -90,7 +95,10 @@ public final class Inspection {
         }
     }
 
-    /** Builds the cluster of the open draft on the run page, after its plan was there to be read; empty when either did not end in time. */
+    /**
+     * Builds the cluster of the open draft on the run page, after its plan was there to be read; empty when either did
+     * not end in time.
+     */
     public Optional<RunState> build() throws InterruptedException {
         Session session = onWindow(window::session);
         BlockingQueue<Prepared> plans = new LinkedBlockingQueue<>();

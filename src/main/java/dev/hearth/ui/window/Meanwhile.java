@@ -8,7 +8,10 @@ import java.util.concurrent.Executor;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 
-/** While somebody is busy with one page, the next ones are made. Of a window that nobody uses nothing more is made. On the window's thread. */
+/**
+ * While somebody is busy with one page, the next ones are made. Of a window that nobody uses nothing more is made. On
+ * the window's thread.
+ */
 final class Meanwhile {
     private static final Duration BUSY = Duration.ofMillis(1200);
     /** In which the window answers whoever uses it. */

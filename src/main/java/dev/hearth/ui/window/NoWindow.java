@@ -15,8 +15,13 @@ final class NoWindow {
     static ProblemException because(Throwable thrown) {
         String said = told(thrown);
         if (said.contains("DISPLAY")) {
-            String display = Optional.ofNullable(System.getenv("DISPLAY")).filter(name -> !name.isBlank()).orElse("-");
-            return new ProblemException(Problem.blocking(ProblemCode.NO_DISPLAY, Map.of("display", display)).detail(said), thrown);
+            String display = Optional.ofNullable(System.getenv("DISPLAY"))
+                    .filter(name -> !name.isBlank())
+                    .orElse("-");
+            return new ProblemException(
+                    Problem.blocking(ProblemCode.NO_DISPLAY, Map.of("display", display))
+                            .detail(said),
+                    thrown);
         } else if (root(thrown) instanceof UnsatisfiedLinkError) {
             return new ProblemException(Problem.blocking(ProblemCode.NO_TOOLKIT, Map.of("found", said)), thrown);
         } else if (thrown instanceof RuntimeException ours) {

@@ -52,7 +52,9 @@ record OwnDesktop(HostServices services, Stage owner, DesktopSession session) im
     @Override
     public Optional<Path> openKey(String title) {
         FileChooser chooser = files(title);
-        Optional.of(new File(System.getProperty("user.home"), ".ssh")).filter(File::isDirectory).ifPresent(chooser::setInitialDirectory);
+        Optional.of(new File(System.getProperty("user.home"), ".ssh"))
+                .filter(File::isDirectory)
+                .ifPresent(chooser::setInitialDirectory);
         return Optional.ofNullable(chooser.showOpenDialog(owner)).map(File::toPath);
     }
 

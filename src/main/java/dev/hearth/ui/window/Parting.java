@@ -18,7 +18,10 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.layout.FlowPane;
 
-/** The last moment before the window closes: what was entered is saved, and where it cannot be, the user is asked. On the window's thread. */
+/**
+ * The last moment before the window closes: what was entered is saved, and where it cannot be, the user is asked. On
+ * the window's thread.
+ */
 final class Parting {
     private final Session home;
     private final Surroundings around;
@@ -33,8 +36,8 @@ final class Parting {
     }
 
     /**
-     * Whether nothing is left to be saved. Else it is saved now, in the background, and {@code close} is called when it is. A disk that does
-     * not answer holds nobody: who wants to close once more closes.
+     * Whether nothing is left to be saved. Else it is saved now, in the background, and {@code close} is called when it
+     * is. A disk that does not answer holds nobody: who wants to close once more closes.
      */
     boolean now(Runnable close) {
         if (saving || !home.waits()) {
@@ -57,18 +60,30 @@ final class Parting {
         Texts texts = around.texts();
         ProblemText text = ProblemText.of(problem, texts);
         Button keep = Buttons.of("unsaved-keep", Icon.BACK, texts.get("unsaved.keep"), root::hide);
-        Button elsewhere = Buttons.of("unsaved-elsewhere", Icon.SAVE, texts.get("unsaved.elsewhere"), () -> elsewhere(close));
-        Button again = Buttons.of("unsaved-again", Icon.RETRY, texts.get("unsaved.again"), () -> {
-            root.hide();
-            if (now(close)) {
-                close.run();
-            }
-        }, Styles.ACCENT);
-        Button lose = Buttons.of("unsaved-lose", Icon.REMOVE, texts.get("unsaved.lose"), close, Styles.FLAT, Styles.DANGER);
+        Button elsewhere =
+                Buttons.of("unsaved-elsewhere", Icon.SAVE, texts.get("unsaved.elsewhere"), () -> elsewhere(close));
+        Button again = Buttons.of(
+                "unsaved-again",
+                Icon.RETRY,
+                texts.get("unsaved.again"),
+                () -> {
+                    root.hide();
+                    if (now(close)) {
+                        close.run();
+                    }
+                },
+                Styles.ACCENT);
+        Button lose =
+                Buttons.of("unsaved-lose", Icon.REMOVE, texts.get("unsaved.lose"), close, Styles.FLAT, Styles.DANGER);
         FlowPane buttons = new FlowPane(8, 8, lose, keep, elsewhere, again);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        Card card = new Card(Icon.ERROR, texts.get("unsaved.title"),
-                Words.of(text.found()), Words.of(text.why(), "h-muted"), Words.of(text.fix(), "h-fix"), buttons);
+        Card card = new Card(
+                Icon.ERROR,
+                texts.get("unsaved.title"),
+                Words.of(text.found()),
+                Words.of(text.why(), "h-muted"),
+                Words.of(text.fix(), "h-fix"),
+                buttons);
         card.setSpacing(14);
         card.getStyleClass().add("h-trouble");
         return new Dialog("unsaved-dialog", card, again, root::hide);
@@ -76,7 +91,10 @@ final class Parting {
 
     private void elsewhere(Runnable close) {
         String name = home.draft().get().name().strip();
-        around.desktop().save(around.texts().get("unsaved.elsewhere.title"), (name.isEmpty() ? "cluster" : name) + ".hearth.yaml")
+        around.desktop()
+                .save(
+                        around.texts().get("unsaved.elsewhere.title"),
+                        (name.isEmpty() ? "cluster" : name) + ".hearth.yaml")
                 .ifPresent(file -> around.background().execute(() -> tell(written(file), close)));
     }
 

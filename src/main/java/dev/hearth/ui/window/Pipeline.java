@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * How the toolkit draws. Where Linux has no graphics card, it would load Mesa and its compiler (50 MB) to find that out, and draw by itself
- * in the end.
+ * How the toolkit draws. Where Linux has no graphics card, it would load Mesa and its compiler (50 MB) to find that
+ * out, and draw by itself in the end.
  */
 final class Pipeline {
     private static final String ORDER = "prism.order";
@@ -17,7 +17,9 @@ final class Pipeline {
 
     /** Before the toolkit starts. Who has chosen already keeps their choice. */
     static void choose() {
-        if (System.getProperty(ORDER) == null && System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux") && !card(Path.of("/dev"))) {
+        if (System.getProperty(ORDER) == null
+                && System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("linux")
+                && !card(Path.of("/dev"))) {
             System.setProperty(ORDER, "sw");
         }
     }

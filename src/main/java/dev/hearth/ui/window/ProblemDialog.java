@@ -20,7 +20,10 @@ import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 
-/** A problem that belongs to no page: what happened, what to do, and that one can go on. Of a fault of Hearth itself, where the report is. */
+/**
+ * A problem that belongs to no page: what happened, what to do, and that one can go on. Of a fault of Hearth itself,
+ * where the report is.
+ */
 final class ProblemDialog {
     private ProblemDialog() {}
 
@@ -30,11 +33,23 @@ final class ProblemDialog {
         HBox buttons = new HBox(8, Words.gap(), on);
         buttons.setAlignment(Pos.CENTER_RIGHT);
         Card card = new Card(Icon.ERROR, text.title(), Words.of(text.found()), Words.of(text.why(), "h-muted"));
-        Optional.ofNullable(problem.code() == ProblemCode.HEARTH_FAULT ? problem.args().get("path") : null).map(Path::of).ifPresent(file -> {
-            card.getChildren().add(new CopyText("problem-report", texts.get("fault.report"), file.toString(), texts));
-            buttons.getChildren().add(1, Buttons.of("problem-folder", Icon.OPEN, texts.get("fault.folder"),
-                    () -> desktop.show(Objects.requireNonNull(file.getParent()))));
-        });
+        Optional.ofNullable(
+                        problem.code() == ProblemCode.HEARTH_FAULT
+                                ? problem.args().get("path")
+                                : null)
+                .map(Path::of)
+                .ifPresent(file -> {
+                    card.getChildren()
+                            .add(new CopyText("problem-report", texts.get("fault.report"), file.toString(), texts));
+                    buttons.getChildren()
+                            .add(
+                                    1,
+                                    Buttons.of(
+                                            "problem-folder",
+                                            Icon.OPEN,
+                                            texts.get("fault.folder"),
+                                            () -> desktop.show(Objects.requireNonNull(file.getParent()))));
+                });
         card.getChildren().addAll(Words.of(text.fix(), "h-fix"), buttons);
         card.setSpacing(14);
         card.getStyleClass().add("h-trouble");

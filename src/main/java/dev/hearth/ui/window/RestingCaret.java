@@ -12,8 +12,8 @@ import javafx.scene.input.MouseEvent;
 import javafx.stage.Window;
 
 /**
- * Ends the blinking of the caret where nobody types, as GTK does (gtk-cursor-blink-timeout, 10 s): the toolkit draws sixty frames a second for
- * it, which takes 8 % of a core. The next key starts it again.
+ * Ends the blinking of the caret where nobody types, as GTK does (gtk-cursor-blink-timeout, 10 s): the toolkit draws
+ * sixty frames a second for it, which takes 8 % of a core. The next key starts it again.
  */
 final class RestingCaret {
     static final Duration BLINKS = Duration.ofSeconds(10);

@@ -115,28 +115,52 @@ public final class Session {
         review = new ReviewViewModel(context);
         DoneViewModel done = new DoneViewModel(bench, draft, texts, around.background(), around.ui());
         List<Page> pages = List.of(
-                new WelcomePage(welcome, bench.practice(), texts, around.clock(), way -> arrivals(context, welcome, around.desktop(), way)),
+                new WelcomePage(
+                        welcome,
+                        bench.practice(),
+                        texts,
+                        around.clock(),
+                        way -> arrivals(context, welcome, around.desktop(), way)),
                 new LaterPage(network, () -> new NetworkPage(network, texts, around.clock())),
                 new LaterPage(nodes, () -> new NodesPage(nodes, draft, texts, around.clock(), around.desktop())),
-                new LaterPage(certificates, () -> new CertificatesPage(certificates, texts, around.clock(), around.desktop())),
+                new LaterPage(
+                        certificates,
+                        () -> new CertificatesPage(certificates, texts, around.clock(), around.desktop())),
                 new LaterPage(git, () -> new GitPage(git, texts, around.clock(), around.desktop())),
                 new LaterPage(recovery, () -> new RecoveryPage(recovery, texts, around.desktop())),
-                new LaterPage(review, () -> new ReviewPage(review, new ExportViewModel(context), texts, around.clock(), around.desktop())),
-                new LaterPage(run, () -> runPage = new RunPage(run, new TakeOver(run, bench, around.ui(), around.background()), new NewKeys(context),
-                        new Causes(run, draft, bench, around.ui(), around.background()), new Reporting(run, around.desktop(), around.ui(), around.background()))),
+                new LaterPage(
+                        review,
+                        () -> new ReviewPage(
+                                review, new ExportViewModel(context), texts, around.clock(), around.desktop())),
+                new LaterPage(
+                        run,
+                        () -> runPage = new RunPage(
+                                run,
+                                new TakeOver(run, bench, around.ui(), around.background()),
+                                new NewKeys(context),
+                                new Causes(run, draft, bench, around.ui(), around.background()),
+                                new Reporting(run, around.desktop(), around.ui(), around.background()))),
                 new LaterPage(done, () -> new DonePage(done, around.desktop())),
-                new LaterPage(cluster,
-                        () -> new ClusterPage(aftercare, copies, new NewKeys(context), () -> grow(context, aftercare, around.desktop()),
-                        around.desktop(), this::go)));
+                new LaterPage(
+                        cluster,
+                        () -> new ClusterPage(
+                                aftercare,
+                                copies,
+                                new NewKeys(context),
+                                () -> grow(context, aftercare, around.desktop()),
+                                around.desktop(),
+                                this::go)));
         wizard = new WizardViewModel(draft, pages.stream().map(Page::logic).toList());
         nodes.onReady(wizard::advance);
         git.onReady(wizard::advance);
         nodes.onLead(wizard::lead);
         aftercare.onStart(this::run);
-        run.onErrand((prepared, well) -> {
-            aftercare.ended();
-            done.ended(prepared, well);
-        }, this::home);
+        run.onErrand(
+                (prepared, well) -> {
+                    aftercare.ended();
+                    done.ended(prepared, well);
+                },
+                this::home);
         review.stateProperty().map(ReviewViewModel.State::prepared).subscribe(plan -> plan.ifPresent(run::foresee));
         copies.onPlanned(() -> wizard.lead(PageId.REVIEW));
         review.onLead(wizard::lead);
@@ -144,9 +168,11 @@ public final class Session {
         review.onDoubt(recovery::doubt);
         welcome.onBegin(this::open);
         SimpleObjectProperty<Saving> saved = new SimpleObjectProperty<>();
-        autosave = new Autosave(bench.clusters(), draft, around.ui(), around.delay(), problem -> saved.set(new Saving(problem)));
+        autosave = new Autosave(
+                bench.clusters(), draft, around.ui(), around.delay(), problem -> saved.set(new Saving(problem)));
         keeping = new Keeping(bench.keychain(), bench.secrets(), draft, autosave, around.ui(), around.background());
-        // What a run took is given back to the desktop: a collector without threads of its own does it only when it is asked.
+        // What a run took is given back to the desktop: a collector without threads of its own does it only when it is
+        // asked.
         draft.ranProperty().addListener((all, was, is) -> around.background().execute(System::gc));
         // Whether the name can be had is known before anybody gets far.
         wizard.currentProperty().addListener((all, was, is) -> {
@@ -196,8 +222,12 @@ public final class Session {
     }
 
     private Dialog grow(PageContext context, AftercareViewModel aftercare, Desktop desktop) {
-        GrowthViewModel growth = new GrowthViewModel(context, nodes, path -> path.startsWith("git.") ? git.field(path) : path.startsWith("ssh.")
-                ? nodes.field(path) : certificates.field(path));
+        GrowthViewModel growth = new GrowthViewModel(
+                context,
+                nodes,
+                path -> path.startsWith("git.")
+                        ? git.field(path)
+                        : path.startsWith("ssh.") ? nodes.field(path) : certificates.field(path));
         growth.onStart(prepared -> {
             aftercare.cancel();
             run(prepared);
@@ -217,19 +247,29 @@ public final class Session {
     private Dialog arrivals(PageContext context, WelcomeViewModel welcome, Desktop desktop, WelcomeViewModel.Way way) {
         if (way == WelcomeViewModel.Way.KIT) {
             KitOpeningViewModel kit = new KitOpeningViewModel(context);
-            return arrival(kit.arrival(), new KitOpeningFace(kit, context.texts(), desktop), context.texts(), welcome,
+            return arrival(
+                    kit.arrival(),
+                    new KitOpeningFace(kit, context.texts(), desktop),
+                    context.texts(),
+                    welcome,
                     arrived -> recovery.opened(kit.passphraseProperty().get()));
         }
         AdoptionViewModel adoption = new AdoptionViewModel(context);
-        return arrival(adoption.arrival(), new AdoptionFace(adoption, context.texts(), desktop), context.texts(), welcome, arrived -> adoption.hand(nodes, arrived));
+        return arrival(
+                adoption.arrival(),
+                new AdoptionFace(adoption, context.texts(), desktop),
+                context.texts(),
+                welcome,
+                arrived -> adoption.hand(nodes, arrived));
     }
 
     /** @param given hands over what was entered on the way */
-    private Dialog arrival(Arrival arrival, Face face, Texts texts, WelcomeViewModel welcome, Consumer<ClusterDraft> given) {
+    private Dialog arrival(
+            Arrival arrival, Face face, Texts texts, WelcomeViewModel welcome, Consumer<ClusterDraft> given) {
         arrival.onArrived(arrived -> {
             welcome.cancel();
-            WelcomeViewModel.Opening opening = new WelcomeViewModel.Opening(arrived.draft(), Optional.of(arrived.draft()), arrived.stands()
-                    ? Stage.BUILT : Stage.PLANNED);
+            WelcomeViewModel.Opening opening = new WelcomeViewModel.Opening(
+                    arrived.draft(), Optional.of(arrived.draft()), arrived.stands() ? Stage.BUILT : Stage.PLANNED);
             if (open(opening, () -> given.accept(arrived.draft())) && !arrived.stands()) {
                 wizard.question();
             }
@@ -263,8 +303,8 @@ public final class Session {
     }
 
     /**
-     * A cluster that stands is opened at the page where it is seen, with every page but the run's within reach; one that was begun at Review, which
-     * looks what of it is done; a draft where there is something to do.
+     * A cluster that stands is opened at the page where it is seen, with every page but the run's within reach; one
+     * that was begun at Review, which looks what of it is done; a draft where there is something to do.
      */
     private void open(WelcomeViewModel.Opening opening) {
         open(opening, () -> {});
@@ -295,9 +335,17 @@ public final class Session {
         // By now all is forgotten that the keychain gave to the cluster before.
         given.run();
         if (opening.stage() == Stage.BUILT && draft.spec().isPresent()) {
-            wizard.reopen(wizard.pageIds().stream().filter(id -> id != PageId.RUN && id != PageId.CLUSTER).toList(), PageId.CLUSTER);
+            wizard.reopen(
+                    wizard.pageIds().stream()
+                            .filter(id -> id != PageId.RUN && id != PageId.CLUSTER)
+                            .toList(),
+                    PageId.CLUSTER);
         } else if (opening.stage() == Stage.BEGUN && draft.spec().isPresent()) {
-            wizard.reopen(wizard.pageIds().stream().takeWhile(id -> id != PageId.REVIEW).toList(), PageId.REVIEW);
+            wizard.reopen(
+                    wizard.pageIds().stream()
+                            .takeWhile(id -> id != PageId.REVIEW)
+                            .toList(),
+                    PageId.REVIEW);
         } else if (opening.kept().isPresent()) {
             wizard.carryOn();
         } else {
@@ -322,8 +370,8 @@ public final class Session {
     }
 
     /**
-     * Whether the window may close now; in a run the user is asked first, and {@code close} is called when that is the answer. Of practice nothing is
-     * kept: its run ends without a question.
+     * Whether the window may close now; in a run the user is asked first, and {@code close} is called when that is the
+     * answer. Of practice nothing is kept: its run ends without a question.
      */
     public boolean mayClose(Window owner, Runnable close) {
         if (bench.practice() && run.atWork()) {
@@ -349,16 +397,21 @@ public final class Session {
         run.stopThen(Event.Cancel.NOW, then);
     }
 
-    /** Saves what is waiting to be saved, and ends the workbench: in the background, told when it is done. On the window's thread. */
+    /**
+     * Saves what is waiting to be saved, and ends the workbench: in the background, told when it is done. On the
+     * window's thread.
+     */
     CompletableFuture<Void> close() {
         wizard.leave();
         keeping.settle();
         Runnable over = growthOver();
-        return CompletableFuture.runAsync(() -> {
-            autosave.flush();
-            over.run();
-            keeping.finish();
-            bench.close();
-        }, background);
+        return CompletableFuture.runAsync(
+                () -> {
+                    autosave.flush();
+                    over.run();
+                    keeping.finish();
+                    bench.close();
+                },
+                background);
     }
 }

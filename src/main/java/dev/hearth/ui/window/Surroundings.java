@@ -17,4 +17,11 @@ import java.util.concurrent.Executor;
  * @param relay hands what a run tells to the window, once a frame
  * @param desktop browser and file dialogs
  */
-public record Surroundings(Texts texts, Executor ui, Executor background, Autosave.Delay delay, InstantSource clock, Relay relay, Desktop desktop) {}
+public record Surroundings(
+        Texts texts,
+        Executor ui,
+        Executor background,
+        Autosave.Delay delay,
+        InstantSource clock,
+        Relay relay,
+        Desktop desktop) {}

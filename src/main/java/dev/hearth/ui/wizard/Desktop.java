@@ -5,7 +5,9 @@ import dev.hearth.port.DesktopSession.Awake;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What the desktop around the window does for pages: its browser and its file dialogs, which no headless toolkit has. */
+/**
+ * What the desktop around the window does for pages: its browser and its file dialogs, which no headless toolkit has.
+ */
 public interface Desktop {
     /** Opens an address in the user's browser. */
     void browse(String url);

@@ -60,7 +60,8 @@ final class FooterView extends HBox {
         int number = ids.indexOf(current);
         int count = ids.size() - 1;
         progress.setProgress(count == 0 ? 0 : (double) number / count);
-        place.setText(texts.get("footer.place", Map.of("number", String.valueOf(number), "count", String.valueOf(count))));
+        place.setText(
+                texts.get("footer.place", Map.of("number", String.valueOf(number), "count", String.valueOf(count))));
         progress.setAccessibleText(place.getText());
         PageLogic page = model.currentPage();
         problems.show(model.told(), page.problems().getValue().isEmpty());

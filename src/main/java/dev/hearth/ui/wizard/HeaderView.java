@@ -26,12 +26,22 @@ final class HeaderView extends HBox {
     private final Texts texts;
     private final Button theme;
 
-    HeaderView(DraftModel draft, Optional<PracticeMenu> practice, ObservableValue<Saving> saved, Texts texts, Switchboard window) {
+    HeaderView(
+            DraftModel draft,
+            Optional<PracticeMenu> practice,
+            ObservableValue<Saving> saved,
+            Texts texts,
+            Switchboard window) {
         this.texts = texts;
         getStyleClass().add("h-header");
         setAlignment(Pos.CENTER_LEFT);
         Label name = Words.following(draft.draftProperty().map(some -> some.name()), "h-muted", "h-cluster-name");
-        getChildren().addAll(Icon.HEARTH.picture("h-brand"), Words.line(texts.get("app.name"), "h-title"), name, Words.gap());
+        getChildren()
+                .addAll(
+                        Icon.HEARTH.picture("h-brand"),
+                        Words.line(texts.get("app.name"), "h-title"),
+                        name,
+                        Words.gap());
         practice.ifPresent(getChildren()::add);
         theme = Buttons.of("theme", Icon.DARK, "", () -> {}, Styles.FLAT);
         Buttons.says(theme, texts.get("app.theme.hint"));

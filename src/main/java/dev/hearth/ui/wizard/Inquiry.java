@@ -10,7 +10,10 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
-/** A question that takes its time, one at a time: what an older one still finds is not heard. Used on the window's thread alone. */
+/**
+ * A question that takes its time, one at a time: what an older one still finds is not heard. Used on the window's
+ * thread alone.
+ */
 public final class Inquiry<T> {
     private final Executor background;
     private final Executor ui;
@@ -52,7 +55,9 @@ public final class Inquiry<T> {
         work.run(() -> answer(work, source));
     }
 
-    /** A source that has a fault of its own must not leave the pages waiting; the fault goes on to who hears of faults. */
+    /**
+     * A source that has a fault of its own must not leave the pages waiting; the fault goes on to who hears of faults.
+     */
     private void answer(Work work, Source<T> source) {
         AtomicReference<State<T>> found = new AtomicReference<>(State.none());
         try {

@@ -13,7 +13,10 @@ import java.util.function.Function;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.Node;
 
-/** What comes of something that a button on a card asked for: a sign while it lasts, then a line, or the problem. Takes no room before. */
+/**
+ * What comes of something that a button on a card asked for: a sign while it lasts, then a line, or the problem. Takes
+ * no room before.
+ */
 public final class InquiryRows extends Column {
     private final Texts texts;
     private final String meanwhile;
@@ -30,14 +33,18 @@ public final class InquiryRows extends Column {
 
     /** @param done says what has come of it; empty where that is seen elsewhere */
     public <T> InquiryRows of(ObservableValue<Inquiry.State<T>> inquiry, Function<T, Optional<String>> done) {
-        SteadySign.of(inquiry, Inquiry.State::asking, Inquiry.State.none()).subscribe(state -> show(state, state.answer().flatMap(done)));
+        SteadySign.of(inquiry, Inquiry.State::asking, Inquiry.State.none())
+                .subscribe(state -> show(state, state.answer().flatMap(done)));
         return this;
     }
 
     private void show(Inquiry.State<?> state, Optional<String> done) {
-        List<Node> rows = state.asking() ? List.of(new Fact(Icon.LOOKING, "h-running", meanwhile, "h-small"))
-                : state.problem().<List<Node>>map(problem -> List.of(new ProblemRow(problem, texts)))
-                        .orElseGet(() -> done.<Node>map(words -> new Fact(Icon.OK, "h-done", words, "h-small")).stream().toList());
+        List<Node> rows = state.asking()
+                ? List.of(new Fact(Icon.LOOKING, "h-running", meanwhile, "h-small"))
+                : state.problem()
+                        .<List<Node>>map(problem -> List.of(new ProblemRow(problem, texts)))
+                        .orElseGet(() -> done.<Node>map(words -> new Fact(Icon.OK, "h-done", words, "h-small")).stream()
+                                .toList());
         getChildren().setAll(rows);
         setVisible(!rows.isEmpty());
     }

@@ -6,7 +6,10 @@ import java.util.function.Supplier;
 import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
-/** A page whose picture is made when it is first shown: at the start nobody waits for nine others. Its logic is there from the beginning. */
+/**
+ * A page whose picture is made when it is first shown: at the start nobody waits for nine others. Its logic is there
+ * from the beginning.
+ */
 public final class LaterPage implements Page {
     private final PageLogic logic;
     private final Supplier<? extends Page> picture;

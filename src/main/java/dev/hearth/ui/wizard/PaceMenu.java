@@ -57,17 +57,20 @@ final class PaceMenu {
 
     private List<RadioMenuItem> items(String id) {
         ToggleGroup group = new ToggleGroup();
-        return FACTORS.stream().map(each -> {
-            RadioMenuItem item = new RadioMenuItem(words(each));
-            item.setId(id + "-" + each);
-            item.setToggleGroup(group);
-            item.setOnAction(event -> factor.set(each));
-            factor.subscribe(now -> item.setSelected(now.intValue() == each));
-            return item;
-        }).toList();
+        return FACTORS.stream()
+                .map(each -> {
+                    RadioMenuItem item = new RadioMenuItem(words(each));
+                    item.setId(id + "-" + each);
+                    item.setToggleGroup(group);
+                    item.setOnAction(event -> factor.set(each));
+                    factor.subscribe(now -> item.setSelected(now.intValue() == each));
+                    return item;
+                })
+                .toList();
     }
 
     private String words(int times) {
-        return texts.get(times == 1 ? "practice.pace.real" : "practice.pace.faster", Map.of("factor", String.valueOf(times)));
+        return texts.get(
+                times == 1 ? "practice.pace.real" : "practice.pace.faster", Map.of("factor", String.valueOf(times)));
     }
 }

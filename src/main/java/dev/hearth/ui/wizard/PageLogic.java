@@ -19,7 +19,10 @@ public interface PageLogic {
     /** What is wrong on this page now, in the order of its fields; a blocking one keeps the user from going on. */
     ObservableValue<List<Problem>> problems();
 
-    /** What is shown in red on this page and yet keeps nobody from going on, as a password that was refused a moment ago. */
+    /**
+     * What is shown in red on this page and yet keeps nobody from going on, as a password that was refused a moment
+     * ago.
+     */
     default ObservableValue<List<Problem>> remarks() {
         return new SimpleObjectProperty<>(List.of());
     }
@@ -29,12 +32,17 @@ public interface PageLogic {
         return new SimpleStringProperty("");
     }
 
-    /** The part of the draft that this page's picture rests on but does not edit: when it changes, the page is stale. */
+    /**
+     * The part of the draft that this page's picture rests on but does not edit: when it changes, the page is stale.
+     */
     default Object basis(ClusterDraft draft) {
         return "";
     }
 
-    /** Whether there is anything to decide here now; the wizard passes by a page that has nothing, and keeps what was entered there. */
+    /**
+     * Whether there is anything to decide here now; the wizard passes by a page that has nothing, and keeps what was
+     * entered there.
+     */
     default ObservableValue<Boolean> wanted() {
         return new SimpleBooleanProperty(true);
     }
@@ -48,7 +56,9 @@ public interface PageLogic {
     /** The user wanted to go on and something blocks: problems of fields not visited yet are shown too. */
     default void showProblems() {}
 
-    /** What the footer's main button is called here, as a finished text; empty for the usual "Next", or {@link #HIDDEN}. */
+    /**
+     * What the footer's main button is called here, as a finished text; empty for the usual "Next", or {@link #HIDDEN}.
+     */
     default ObservableValue<String> primaryText() {
         return new SimpleStringProperty("");
     }

@@ -15,11 +15,15 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
 /**
- * A page that is styled and laid out piece by piece, unseen: with all of it at once it would keep the window's thread longer than a user likes to
- * wait. A piece that is missing has a gap in its place; a page that rearranges itself meanwhile has the last word.
+ * A page that is styled and laid out piece by piece, unseen: with all of it at once it would keep the window's thread
+ * longer than a user likes to wait. A piece that is missing has a gap in its place; a page that rearranges itself
+ * meanwhile has the last word.
  */
 final class Pieces {
-    /** How many controls are drawn for the first time at once, where a page can be taken apart: some 50 ms of a slow processor. */
+    /**
+     * How many controls are drawn for the first time at once, where a page can be taken apart: some 50 ms of a slow
+     * processor.
+     */
     static final int AT_ONCE = 8;
 
     private final Pane area;
@@ -72,7 +76,8 @@ final class Pieces {
 
     /** How many controls below this part were never drawn. */
     static int undrawn(Node part) {
-        return (part instanceof Control control && control.getSkin() == null ? 1 : 0) + children(part).stream().mapToInt(Pieces::undrawn).sum();
+        return (part instanceof Control control && control.getSkin() == null ? 1 : 0)
+                + children(part).stream().mapToInt(Pieces::undrawn).sum();
     }
 
     /** What is small enough is a piece; of what is not, the frame is drawn before its parts. */

@@ -10,7 +10,10 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
-/** The sign that this is practice, and what can be done there alone. Says how many things go wrong, so that nobody forgets one. */
+/**
+ * The sign that this is practice, and what can be done there alone. Says how many things go wrong, so that nobody
+ * forgets one.
+ */
 final class PracticeMenu extends MenuButton {
     private final Story story;
     private final Texts texts;
@@ -24,7 +27,11 @@ final class PracticeMenu extends MenuButton {
         getStyleClass().add("h-badge");
         getItems().add(new MishapMenu(story, texts, "mishaps").menu());
         pace.ifPresent(some -> getItems().add(some.menu("pace")));
-        getItems().addAll(new SeparatorMenuItem(), item("anew", Icon.RETRY, window::practise), item("leave", Icon.BACK, window::leavePractice));
+        getItems()
+                .addAll(
+                        new SeparatorMenuItem(),
+                        item("anew", Icon.RETRY, window::practise),
+                        item("leave", Icon.BACK, window::leavePractice));
         story.toldProperty().subscribe(this::tell);
         tell();
     }
@@ -38,7 +45,10 @@ final class PracticeMenu extends MenuButton {
 
     private void tell() {
         long on = story.wrong();
-        setText(on == 0 ? texts.get("practice") : texts.get(on == 1 ? "practice.one" : "practice.many", Map.of("count", String.valueOf(on))));
+        setText(
+                on == 0
+                        ? texts.get("practice")
+                        : texts.get(on == 1 ? "practice.one" : "practice.many", Map.of("count", String.valueOf(on))));
         setAccessibleText(getText().replace("_", ""));
         setGraphic(on == 0 ? Icon.PRACTICE.picture() : Icon.WARNING.picture("h-warn"));
     }

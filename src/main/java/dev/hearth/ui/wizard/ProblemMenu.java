@@ -36,9 +36,12 @@ final class ProblemMenu extends MenuButton {
     /** @param complete whether nothing is missing either */
     void show(List<Problem> found, boolean complete) {
         boolean blocking = found.stream().anyMatch(Problem::blocks);
-        setText(found.isEmpty() ? texts.get(complete ? "footer.problems.none" : "footer.problems.open")
-                : found.size() == 1 ? texts.get("footer.problems.one")
-                : texts.get("footer.problems.many", Map.of("count", String.valueOf(found.size()))));
+        setText(
+                found.isEmpty()
+                        ? texts.get(complete ? "footer.problems.none" : "footer.problems.open")
+                        : found.size() == 1
+                                ? texts.get("footer.problems.one")
+                                : texts.get("footer.problems.many", Map.of("count", String.valueOf(found.size()))));
         String style = found.isEmpty() ? "h-muted" : blocking ? "h-failed" : "h-warn";
         getStyleClass().removeAll("h-muted", "h-failed", "h-warn");
         getStyleClass().add(style);
@@ -46,15 +49,26 @@ final class ProblemMenu extends MenuButton {
         setDisable(found.isEmpty());
         if (!found.equals(shown)) {
             shown = List.copyOf(found);
-            List<ProblemText> words = found.stream().map(problem -> ProblemText.of(problem, texts)).toList();
-            getItems().setAll(IntStream.range(0, found.size()).mapToObj(at -> item(found.get(at), words.get(at), words)).toList());
+            List<ProblemText> words = found.stream()
+                    .map(problem -> ProblemText.of(problem, texts))
+                    .toList();
+            getItems()
+                    .setAll(IntStream.range(0, found.size())
+                            .mapToObj(at -> item(found.get(at), words.get(at), words))
+                            .toList());
         }
     }
 
     /** By its title, or by what was found where that says nothing of its own: each empty field is called the same. */
     private MenuItem item(Problem problem, ProblemText words, List<ProblemText> all) {
-        boolean own = problem.code() != ProblemCode.FIELD_EMPTY && all.stream().filter(other -> other.title().equals(words.title())).count() == 1;
-        MenuItem item = new MenuItem(own ? words.title() : words.found(), ProblemRow.icon(problem.severity()).picture(ProblemRow.style(problem.severity())));
+        boolean own = problem.code() != ProblemCode.FIELD_EMPTY
+                && all.stream()
+                                .filter(other -> other.title().equals(words.title()))
+                                .count()
+                        == 1;
+        MenuItem item = new MenuItem(
+                own ? words.title() : words.found(),
+                ProblemRow.icon(problem.severity()).picture(ProblemRow.style(problem.severity())));
         item.setMnemonicParsing(false);
         item.setOnAction(event -> lead.accept(problem));
         return item;

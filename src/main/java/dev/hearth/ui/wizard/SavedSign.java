@@ -20,8 +20,16 @@ final class SavedSign extends StackPane {
     SavedSign(ObservableValue<Saving> saved, Texts texts, Switchboard window) {
         Node fine = Words.line(texts.get("app.save.saved"), "h-muted", "h-small");
         fine.setId("saved");
-        Button trouble = Buttons.of("unsaved", Icon.ERROR, texts.get("app.save.failed"), () -> Optional.ofNullable(saved.getValue())
-                .flatMap(Saving::trouble).ifPresent(window::told), Styles.FLAT, Styles.SMALL, "h-failed");
+        Button trouble = Buttons.of(
+                "unsaved",
+                Icon.ERROR,
+                texts.get("app.save.failed"),
+                () -> Optional.ofNullable(saved.getValue())
+                        .flatMap(Saving::trouble)
+                        .ifPresent(window::told),
+                Styles.FLAT,
+                Styles.SMALL,
+                "h-failed");
         saved.subscribe(now -> show(now, fine, trouble));
     }
 

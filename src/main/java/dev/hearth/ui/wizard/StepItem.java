@@ -45,7 +45,11 @@ final class StepItem extends Button {
         setDisable(!reached);
         disc.getStyleClass().setAll("h-disc", "h-disc-" + state.id());
         disc.getChildren().setAll(sign(state, current));
-        boolean wordFirst = state == StepState.WARN || state == StepState.ERROR || state == StepState.STALE || state == StepState.ASKED || state == StepState.LEFT_OUT;
+        boolean wordFirst = state == StepState.WARN
+                || state == StepState.ERROR
+                || state == StepState.STALE
+                || state == StepState.ASKED
+                || state == StepState.LEFT_OUT;
         String word = texts.get("step.state." + state.id());
         note.setText(wordFirst && !current ? word : summary);
         note.setManaged(!note.getText().isEmpty());

@@ -15,6 +15,7 @@ import javafx.scene.layout.VBox;
 final class StepperView extends Column {
     /** Height, in pixels, below which steps move together to make room for what is under them. */
     private static final double ENOUGH = 660;
+
     private static final PseudoClass CLOSE = PseudoClass.getPseudoClass("close");
 
     private final WizardViewModel model;
@@ -53,7 +54,10 @@ final class StepperView extends Column {
     }
 
     private void refresh() {
-        items.forEach((id, item) -> item.show(model.stateOf(id).get(), id == model.currentProperty().get(), model.reached(id) && model.wanted(id),
+        items.forEach((id, item) -> item.show(
+                model.stateOf(id).get(),
+                id == model.currentProperty().get(),
+                model.reached(id) && model.wanted(id),
                 model.reached(id) && model.wanted(id) ? model.page(id).summary().getValue() : ""));
     }
 }

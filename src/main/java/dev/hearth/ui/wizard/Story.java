@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** How far somebody who practises has come: something goes wrong, Hearth names it, it is mended, and the way goes on. On the window's thread. */
+/**
+ * How far somebody who practises has come: something goes wrong, Hearth names it, it is mended, and the way goes on. On
+ * the window's thread.
+ */
 final class Story {
     /** Where the story is. */
     enum Chapter {
@@ -42,7 +45,8 @@ final class Story {
     private final List<Mishap> mishaps;
     private final DraftModel draft;
     private final WizardViewModel wizard;
-    private final ReadOnlyObjectWrapper<Told> told = new ReadOnlyObjectWrapper<>(new Told(Chapter.BEGIN, Optional.empty(), Optional.empty()));
+    private final ReadOnlyObjectWrapper<Told> told =
+            new ReadOnlyObjectWrapper<>(new Told(Chapter.BEGIN, Optional.empty(), Optional.empty()));
     /** What was made to go wrong, the last one last, and what was known to be wrong before. */
     private final SequencedMap<Mishap, Set<Problem>> chosen = new LinkedHashMap<>();
 
@@ -74,7 +78,9 @@ final class Story {
 
     /** Whether it can go wrong now, and be met: a plan that is being run is not changed. */
     boolean possible(Mishap mishap) {
-        return mishap.possible() && (wizard.currentPage().mayGoBack().getValue() || mishap.prepared(draft.get()).equals(draft.get()));
+        return mishap.possible()
+                && (wizard.currentPage().mayGoBack().getValue()
+                        || mishap.prepared(draft.get()).equals(draft.get()));
     }
 
     /** Whoever makes something go wrong that is off the usual way is led there, with all that it takes filled in. */
@@ -85,7 +91,10 @@ final class Story {
         if (on) {
             if (wizard.currentPage().mayGoBack().getValue()) {
                 draft.edit(mishap::prepared);
-                mishap.scene().flatMap(PageId::of).filter(page -> page != wizard.currentProperty().get()).ifPresent(wizard::skipTo);
+                mishap.scene()
+                        .flatMap(PageId::of)
+                        .filter(page -> page != wizard.currentProperty().get())
+                        .ifPresent(wizard::skipTo);
             }
             chosen.putLast(mishap, problems().collect(Collectors.toSet()));
         }
@@ -106,25 +115,35 @@ final class Story {
 
     /** What the keychain says is in no page's way, and so is not among theirs. */
     private Stream<Problem> problems() {
-        return Stream.concat(wizard.pageIds().stream().filter(wizard::reached).flatMap(id -> wizard.page(id).problems().getValue().stream()),
+        return Stream.concat(
+                wizard.pageIds().stream()
+                        .filter(wizard::reached)
+                        .flatMap(id -> wizard.page(id).problems().getValue().stream()),
                 draft.keptProperty().get().problem().stream());
     }
 
     /**
-     * A cluster that stands has its own story. What Hearth says may pass, as while a machine restarts, and what it says then counts; Hearth itself
-     * may have mended it, too.
+     * A cluster that stands has its own story. What Hearth says may pass, as while a machine restarts, and what it says
+     * then counts; Hearth itself may have mended it, too.
      */
     private void listen() {
-        mishaps.stream().filter(mishap -> mishap.on() && !mishap.meets(draft.get())).findFirst().ifPresent(left -> set(left, false));
+        mishaps.stream()
+                .filter(mishap -> mishap.on() && !mishap.meets(draft.get()))
+                .findFirst()
+                .ifPresent(left -> set(left, false));
         Told now = told.get();
         if (wrong() == 0 && AFTERWARDS.contains(wizard.currentProperty().get())) {
-            Optional<Problem> open = wizard.currentPage().problems().getValue().stream().findFirst();
+            Optional<Problem> open =
+                    wizard.currentPage().problems().getValue().stream().findFirst();
             if (open.isEmpty() || now.mishap().isEmpty()) {
                 told.set(new Told(open.isEmpty() ? Chapter.STANDS : Chapter.NAMED, Optional.empty(), open));
                 return;
             }
         }
-        if (now.chapter() == Chapter.MENDED && now.named().filter(said -> problems().noneMatch(said::equals)).isPresent()) {
+        if (now.chapter() == Chapter.MENDED
+                && now.named()
+                        .filter(said -> problems().noneMatch(said::equals))
+                        .isPresent()) {
             // It was looked at again, and Hearth says it no more.
             told.set(new Told(Chapter.BEGIN, Optional.empty(), Optional.empty()));
             return;
@@ -132,13 +151,18 @@ final class Story {
         if (now.mishap().isEmpty() || now.chapter() == Chapter.MENDED) {
             return;
         }
-        Optional<Map.Entry<Mishap, Set<Problem>>> newest = chosen.sequencedEntrySet().reversed().stream().filter(each -> each.getKey().on()).findFirst();
+        Optional<Map.Entry<Mishap, Set<Problem>>> newest = chosen.sequencedEntrySet().reversed().stream()
+                .filter(each -> each.getKey().on())
+                .findFirst();
         if (newest.isPresent()) {
             // What nobody has entered yet is not what goes wrong.
             Optional<Problem> named = problems()
-                    .filter(problem -> newest.get().getKey().named(problem) && !Withheld.empty(problem) && !newest.get().getValue()
-                    .contains(problem)).findFirst();
-            told.set(new Told(named.isPresent() ? Chapter.NAMED : Chapter.CHOSEN, newest.map(Map.Entry::getKey), named));
+                    .filter(problem -> newest.get().getKey().named(problem)
+                            && !Withheld.empty(problem)
+                            && !newest.get().getValue().contains(problem))
+                    .findFirst();
+            told.set(
+                    new Told(named.isPresent() ? Chapter.NAMED : Chapter.CHOSEN, newest.map(Map.Entry::getKey), named));
         } else {
             told.set(new Told(Chapter.MENDED, now.mishap(), now.named()));
         }

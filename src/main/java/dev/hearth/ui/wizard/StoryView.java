@@ -36,7 +36,8 @@ final class StoryView extends Column {
         this.texts = texts;
         setId("story");
         getStyleClass().add("h-story");
-        HBox head = new HBox(4, Icon.PRACTICE.picture("h-accent"), Words.line(texts.get("story.title"), "h-strong"), Words.gap());
+        HBox head = new HBox(
+                4, Icon.PRACTICE.picture("h-accent"), Words.line(texts.get("story.title"), "h-strong"), Words.gap());
         pace.ifPresent(some -> head.getChildren().add(some.button("story-pace")));
         Button again = new Button("", Icon.RETRY.picture());
         again.setId("story-anew");
@@ -55,9 +56,21 @@ final class StoryView extends Column {
 
     private void show(Story.Told told) {
         String chapter = told.chapter().name().toLowerCase(Locale.ROOT);
-        text.setText(texts.get("story." + chapter, Map.of("mishap", told.mishap().map(mishap -> texts.get("mishap." + mishap.id())).orElse(""),
-                "next", told.mishap().map(mishap -> texts.get("mishap." + mishap.id() + ".next")).orElse(""), "problem", told.named()
-                        .map(problem -> ProblemText.of(problem, texts).title()).orElse(""))));
+        text.setText(texts.get(
+                "story." + chapter,
+                Map.of(
+                        "mishap",
+                        told.mishap()
+                                .map(mishap -> texts.get("mishap." + mishap.id()))
+                                .orElse(""),
+                        "next",
+                        told.mishap()
+                                .map(mishap -> texts.get("mishap." + mishap.id() + ".next"))
+                                .orElse(""),
+                        "problem",
+                        told.named()
+                                .map(problem -> ProblemText.of(problem, texts).title())
+                                .orElse(""))));
         boolean wrong = story.wrong() > 0;
         boolean held = mend.isFocused() || choose.isFocused();
         mend.setVisible(wrong);

@@ -29,6 +29,7 @@ public final class WizardView extends BorderPane {
     private final StackPane area = new StackPane();
     /** Of each page that was made, how many controls had never been drawn then. */
     private final Map<PageId, Integer> made = new EnumMap<>(PageId.class);
+
     private final Set<PageId> begun = EnumSet.noneOf(PageId.class);
     private @Nullable Pieces pieces;
     /** Whether no page is shown yet. */
@@ -39,16 +40,32 @@ public final class WizardView extends BorderPane {
      * @param saved what keeps the draft from being saved; null until something was to be saved
      * @param window what the header leads to
      */
-    public WizardView(WizardViewModel model, List<? extends Page> all, DraftModel draft, Workbench bench,
-            ObservableValue<Saving> saved, Texts texts, Switchboard window) {
+    public WizardView(
+            WizardViewModel model,
+            List<? extends Page> all,
+            DraftModel draft,
+            Workbench bench,
+            ObservableValue<Saving> saved,
+            Texts texts,
+            Switchboard window) {
         this.model = model;
         all.forEach(page -> pages.put(page.logic().id(), page));
         Story story = new Story(bench.mishaps(), draft, model);
         Optional<PaceMenu> pace = bench.pace().map(some -> new PaceMenu(some, texts));
-        header = new HeaderView(draft, bench.practice() ? Optional.of(new PracticeMenu(story, pace, texts, window)) : Optional.empty(), saved, texts, window);
+        header = new HeaderView(
+                draft,
+                bench.practice() ? Optional.of(new PracticeMenu(story, pace, texts, window)) : Optional.empty(),
+                saved,
+                texts,
+                window);
         area.getStyleClass().add("h-page");
         setTop(header);
-        setLeft(new StepperView(model, texts, bench.practice() ? Optional.of(new StoryView(story, pace, texts, window::practise)) : Optional.empty()));
+        setLeft(new StepperView(
+                model,
+                texts,
+                bench.practice()
+                        ? Optional.of(new StoryView(story, pace, texts, window::practise))
+                        : Optional.empty()));
         setCenter(area);
         setBottom(new FooterView(model, texts));
         model.currentProperty().addListener((now, was, is) -> {
@@ -87,8 +104,9 @@ public final class WizardView extends BorderPane {
     }
 
     /**
-     * Shows a page of which nothing was drawn yet, as soon as all of it is: at once it would keep the window from answering. Whoever goes to another
-     * page meanwhile is there at once. Outside a window it begins when it is called once more, inside: with the page that is chosen by then.
+     * Shows a page of which nothing was drawn yet, as soon as all of it is: at once it would keep the window from
+     * answering. Whoever goes to another page meanwhile is there at once. Outside a window it begins when it is called
+     * once more, inside: with the page that is chosen by then.
      */
     public void comeUp() {
         coming = true;
@@ -105,8 +123,8 @@ public final class WizardView extends BorderPane {
     }
 
     /**
-     * Makes a piece of this page while it comes up, then of the first one after it that was not made yet, or that got new parts since, so that it is
-     * there at once when it is asked for.
+     * Makes a piece of this page while it comes up, then of the first one after it that was not made yet, or that got
+     * new parts since, so that it is there at once when it is asked for.
      *
      * @return of which page; empty when nothing is left to be made
      */
@@ -116,7 +134,9 @@ public final class WizardView extends BorderPane {
             return Optional.empty();
         }
         if (pieces == null) {
-            Optional<PageId> next = coming ? Optional.of(model.currentProperty().get()) : model.ahead().stream().filter(this::unmade).findFirst();
+            Optional<PageId> next = coming
+                    ? Optional.of(model.currentProperty().get())
+                    : model.ahead().stream().filter(this::unmade).findFirst();
             // Some pages take a while to be made, before the first piece is drawn.
             next.filter(id -> !begun.add(id)).ifPresent(id -> pieces = new Pieces(area, page(id)));
             next.ifPresent(id -> page(id).view());

@@ -29,9 +29,13 @@ public final class WizardViewModel {
     private final Map<PageId, ReadOnlyObjectWrapper<StepState>> states = new EnumMap<>(PageId.class);
     /** What a page rested on when the user last saw it; its keys are the pages that were reached. */
     private final Map<PageId, Object> seen = new EnumMap<>(PageId.class);
+
     private final ReadOnlyObjectWrapper<PageId> current = new ReadOnlyObjectWrapper<>(PageId.WELCOME);
-    /** Pages on which the user wanted to go on and could not: from then on what is missing there counts as a problem. */
+    /**
+     * Pages on which the user wanted to go on and could not: from then on what is missing there counts as a problem.
+     */
     private final Set<PageId> tried = EnumSet.noneOf(PageId.class);
+
     private final ReadOnlyIntegerWrapper judged = new ReadOnlyIntegerWrapper();
     private boolean standing;
     private Consumer<Problem> focus = problem -> {};
@@ -62,22 +66,37 @@ public final class WizardViewModel {
         return page(current.get());
     }
 
-    /** Problems of the page that is shown that can be told by now: that nothing was entered yet is none, and an overlap is one. */
+    /**
+     * Problems of the page that is shown that can be told by now: that nothing was entered yet is none, and an overlap
+     * is one.
+     */
     public List<Problem> told() {
         List<Problem> found = currentPage().problems().getValue();
         Set<Object> subjects = new HashSet<>();
-        return Stream.concat(found.stream().filter(problem -> tried.contains(current.get()) || !unsaid(problem)).filter(problem -> subjects.add(subject(problem))),
-                currentPage().remarks().getValue().stream()
-                        .filter(remark -> found.stream().noneMatch(problem -> Objects.equals(problem.field(), remark.field())))).toList();
+        return Stream.concat(
+                        found.stream()
+                                .filter(problem -> tried.contains(current.get()) || !unsaid(problem))
+                                .filter(problem -> subjects.add(subject(problem))),
+                        currentPage().remarks().getValue().stream()
+                                .filter(remark -> found.stream()
+                                        .noneMatch(problem -> Objects.equals(problem.field(), remark.field()))))
+                .toList();
     }
 
     /** Two owners of one address are told at the fields of both. */
     private static Object subject(Problem problem) {
         return problem.code() == ProblemCode.ADDRESS_CONFLICT
-                ? new HashSet<>(Arrays.asList(problem.args().get("owner"), problem.args().get("other"), problem.args().get("addresses"))) : problem;
+                ? new HashSet<>(Arrays.asList(
+                        problem.args().get("owner"),
+                        problem.args().get("other"),
+                        problem.args().get("addresses")))
+                : problem;
     }
 
-    /** Where its copy is kept is asked once more by Review, where it counts; and a secret that is missing there was missed by a look. */
+    /**
+     * Where its copy is kept is asked once more by Review, where it counts; and a secret that is missing there was
+     * missed by a look.
+     */
     private boolean unsaid(Problem problem) {
         return (Withheld.empty(problem) && !(current.get() == PageId.REVIEW && Withheld.secret(problem)))
                 || (problem.code() == ProblemCode.KIT_KEPT_NOWHERE && current.get() == PageId.RECOVERY);
@@ -111,7 +130,9 @@ public final class WizardViewModel {
 
     /** Goes on, or moves the focus to what keeps the user from it. */
     public void next() {
-        Optional<Problem> blocking = currentPage().problems().getValue().stream().filter(Problem::blocks).findFirst();
+        Optional<Problem> blocking = currentPage().problems().getValue().stream()
+                .filter(Problem::blocks)
+                .findFirst();
         if (blocking.isPresent()) {
             lead(blocking.get());
         } else if (currentPage().primary()) {
@@ -121,7 +142,10 @@ public final class WizardViewModel {
 
     /** To the field that the problem is about, on this page or on one that was reached. */
     public void lead(Problem problem) {
-        Optional.ofNullable(problem.field()).flatMap(PageId::of).filter(id -> pages.containsKey(id) && id != current.get()).ifPresent(this::go);
+        Optional.ofNullable(problem.field())
+                .flatMap(PageId::of)
+                .filter(id -> pages.containsKey(id) && id != current.get())
+                .ifPresent(this::go);
         tried.add(current.get());
         currentPage().showProblems();
         judged.set(judged.get() + 1);
@@ -137,7 +161,8 @@ public final class WizardViewModel {
     public void back() {
         if (currentPage().mayGoBack().getValue()) {
             List<PageId> before = pageIds().subList(0, pageIds().indexOf(current.get())).stream()
-                    .filter(id -> wanted(id) && (reached(id) || id == pageIds().getFirst())).toList();
+                    .filter(id -> wanted(id) && (reached(id) || id == pageIds().getFirst()))
+                    .toList();
             if (!before.isEmpty()) {
                 show(before.getLast());
             }
@@ -158,7 +183,9 @@ public final class WizardViewModel {
 
     /** To a page ahead, as if the user had gone through those before it. */
     void skipTo(PageId id) {
-        pageIds().stream().takeWhile(before -> before != id).filter(before -> wanted(before) && !reached(before))
+        pageIds().stream()
+                .takeWhile(before -> before != id)
+                .filter(before -> wanted(before) && !reached(before))
                 .forEach(before -> seen.put(before, page(before).basis(draft.get())));
         show(id);
     }
@@ -173,12 +200,17 @@ public final class WizardViewModel {
     }
 
     /**
-     * Opens what was begun at the first page that asks for something, with those before it reached. The nodes do so each time: what was found there
-     * is of another day.
+     * Opens what was begun at the first page that asks for something, with those before it reached. The nodes do so
+     * each time: what was found there is of another day.
      */
     public void carryOn() {
-        List<PageId> way = pageIds().stream().filter(id -> id != PageId.WELCOME && wanted(id)).toList();
-        PageId open = way.stream().filter(id -> id == PageId.NODES || page(id).problems().getValue().stream().anyMatch(Problem::blocks)).findFirst()
+        List<PageId> way = pageIds().stream()
+                .filter(id -> id != PageId.WELCOME && wanted(id))
+                .toList();
+        PageId open = way.stream()
+                .filter(id -> id == PageId.NODES
+                        || page(id).problems().getValue().stream().anyMatch(Problem::blocks))
+                .findFirst()
                 .orElse(way.getFirst());
         reopen(way.subList(0, way.indexOf(open)), open);
         standing = false;
@@ -196,7 +228,10 @@ public final class WizardViewModel {
 
     /** To the first page with something that is missing or wrong; those before it count as reached. */
     public void question() {
-        pageIds().stream().filter(id -> wanted(id) && page(id).problems().getValue().stream().anyMatch(Problem::blocks)).findFirst()
+        pageIds().stream()
+                .filter(id ->
+                        wanted(id) && page(id).problems().getValue().stream().anyMatch(Problem::blocks))
+                .findFirst()
                 .ifPresent(id -> reopen(pageIds().subList(0, pageIds().indexOf(id)), id));
     }
 
@@ -223,7 +258,10 @@ public final class WizardViewModel {
 
     /** The pages that the way leads through after this one. */
     List<PageId> ahead() {
-        return pageIds().stream().skip(pageIds().indexOf(current.get()) + 1L).filter(this::wanted).toList();
+        return pageIds().stream()
+                .skip(pageIds().indexOf(current.get()) + 1L)
+                .filter(this::wanted)
+                .toList();
     }
 
     private void judge() {
@@ -241,9 +279,15 @@ public final class WizardViewModel {
         if (id != current.get() && !Objects.equals(seen.get(id), page(id).basis(draft.get()))) {
             return StepState.STALE;
         } else if (problems.stream().anyMatch(Problem::blocks)) {
-            return standing && id != current.get() && draft.spec().isPresent() && problems.stream().filter(Problem::blocks).allMatch(Withheld::empty)
-                    ? StepState.ASKED : StepState.ERROR;
+            return standing
+                            && id != current.get()
+                            && draft.spec().isPresent()
+                            && problems.stream().filter(Problem::blocks).allMatch(Withheld::empty)
+                    ? StepState.ASKED
+                    : StepState.ERROR;
         }
-        return problems.stream().anyMatch(problem -> problem.severity() == Severity.SHOULD_FIX) ? StepState.WARN : StepState.VALID;
+        return problems.stream().anyMatch(problem -> problem.severity() == Severity.SHOULD_FIX)
+                ? StepState.WARN
+                : StepState.VALID;
     }
 }

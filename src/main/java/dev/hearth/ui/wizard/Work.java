@@ -5,7 +5,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 
-/** Something slow in the background, on any number of threads. When it is stopped they are interrupted, and nothing that they found is heard. */
+/**
+ * Something slow in the background, on any number of threads. When it is stopped they are interrupted, and nothing that
+ * they found is heard.
+ */
 public final class Work {
     private final Executor background;
     private final Executor ui;

@@ -174,7 +174,9 @@ class ArtifactCacheTest {
         }
         ArtifactCache cache = cache(folder, FirstSeen.forgetful());
         try (ExecutorService two = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (Future<Fetched> file : files.stream().map(file -> two.submit(() -> fetch(cache, file))).toList()) {
+            for (Future<Fetched> file : files.stream()
+                    .map(file -> two.submit(() -> fetch(cache, file)))
+                    .toList()) {
                 assertEquals(1000, file.get(20, TimeUnit.SECONDS).size());
             }
         }
@@ -182,7 +184,8 @@ class ArtifactCacheTest {
 
     @Test
     void thePublishedSumIsFetchedOnceAndMustAgree() throws Exception {
-        server.text("/sums.txt", sum(content(2, 9)) + "  k3s-arm64\n" + sum(K3S).toUpperCase(Locale.ROOT) + " *dist/k3s\n");
+        server.text(
+                "/sums.txt", sum(content(2, 9)) + "  k3s-arm64\n" + sum(K3S).toUpperCase(Locale.ROOT) + " *dist/k3s\n");
         Download k3s = published(server.url("/k3s"), server.url("/sums.txt"));
         assertEquals(Optional.empty(), cache(folder, FirstSeen.forgetful()).cached(k3s));
         Fetched fetched = fetch(cache(folder, FirstSeen.forgetful()), k3s);
@@ -198,11 +201,14 @@ class ArtifactCacheTest {
         String required = sum(turned(K3S));
         server.text("/sums.txt", required + "  k3s\n");
         ArtifactCache cache = cache(folder, FirstSeen.forgetful());
-        Problem problem = refused(ProblemCode.DOWNLOAD_CORRUPT, () -> fetch(cache, published(server.url("/k3s"), server.url("/sums.txt"))));
+        Problem problem = refused(
+                ProblemCode.DOWNLOAD_CORRUPT,
+                () -> fetch(cache, published(server.url("/k3s"), server.url("/sums.txt"))));
         assertEquals(Retry.NEVER, problem.retry());
         assertEquals(Map.of("url", server.url("/k3s"), "found", sum(K3S), "required", required), problem.args());
         try (var left = Files.walk(folder)) {
-            assertTrue(left.filter(Files::isRegularFile).noneMatch(file -> file.toFile().length() > 1000));
+            assertTrue(left.filter(Files::isRegularFile)
+                    .noneMatch(file -> file.toFile().length() > 1000));
         }
     }
 
@@ -212,7 +218,8 @@ class ArtifactCacheTest {
         server.text("/two.txt", sum(K3S) + "  k3s\n" + sum(turned(K3S)) + "  k3s\n");
         ArtifactCache cache = cache(folder, FirstSeen.forgetful());
         for (String list : List.of("/sums.txt", "/two.txt", "/absent.txt")) {
-            Problem problem = refused(ProblemCode.CHECKSUM_MISSING, () -> fetch(cache, published(server.url("/k3s"), server.url(list))));
+            Problem problem = refused(
+                    ProblemCode.CHECKSUM_MISSING, () -> fetch(cache, published(server.url("/k3s"), server.url(list))));
             assertEquals(Map.of("url", server.url("/k3s"), "checksums", server.url(list)), problem.args());
         }
         assertTrue(server.asked.stream().noneMatch("/k3s"::equals));
@@ -242,7 +249,9 @@ class ArtifactCacheTest {
         FirstSeen home = new LockFile(folder.resolve("home/lock.yaml"));
         fetch(cache(folder.resolve("cache"), home), unknown(server.url("/k3s")));
         server.file("/mirror/k3s", turned(K3S), "\"two\"");
-        refused(ProblemCode.DOWNLOAD_CORRUPT, () -> fetch(cache(folder.resolve("other"), home), unknown(server.url("/mirror/k3s"))));
+        refused(
+                ProblemCode.DOWNLOAD_CORRUPT,
+                () -> fetch(cache(folder.resolve("other"), home), unknown(server.url("/mirror/k3s"))));
     }
 
     @Test

@@ -46,7 +46,9 @@ class BrokenDownloadTest {
 
     @Test
     void aCutDownloadGoesOnWhereItStopped() throws Exception {
-        first(exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", 300_000), exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
+        first(
+                exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", 300_000),
+                exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
         assertHolds(OLD, fetch(cache(folder, FirstSeen.forgetful()), pinned(server.url(PATH), OLD)));
         assertEquals(2, server.asked.size());
         assertTrue(offset(1) > 0 && offset(1) <= 300_000, server.asked.toString());
@@ -54,7 +56,9 @@ class BrokenDownloadTest {
 
     @Test
     void itGoesOnAfterARedirectToo() throws Exception {
-        first(exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", 300_000), exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
+        first(
+                exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", 300_000),
+                exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
         server.on("/release", exchange -> {
             exchange.getResponseHeaders().set("Location", PATH + "?token=" + count.get());
             exchange.sendResponseHeaders(302, -1);
@@ -72,7 +76,9 @@ class BrokenDownloadTest {
 
     @Test
     void aFileThatChangedUpstreamIsBegunAgain() throws Exception {
-        first(exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", 300_000), exchange -> LoopbackServer.send(exchange, NEW, "\"two\"", NEW.length));
+        first(
+                exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", 300_000),
+                exchange -> LoopbackServer.send(exchange, NEW, "\"two\"", NEW.length));
         assertHolds(NEW, fetch(cache(folder, FirstSeen.forgetful()), unknown(server.url(PATH))));
     }
 
@@ -81,8 +87,14 @@ class BrokenDownloadTest {
         for (String etag : new String[] {"", "W/\"one\""}) {
             server.asked.clear();
             count.set(0);
-            first(exchange -> LoopbackServer.send(exchange, OLD, etag, 300_000), exchange -> LoopbackServer.send(exchange, NEW, etag, NEW.length));
-            assertHolds(NEW, fetch(cache(folder.resolve("cache" + etag.length()), FirstSeen.forgetful()), unknown(server.url(PATH))));
+            first(
+                    exchange -> LoopbackServer.send(exchange, OLD, etag, 300_000),
+                    exchange -> LoopbackServer.send(exchange, NEW, etag, NEW.length));
+            assertHolds(
+                    NEW,
+                    fetch(
+                            cache(folder.resolve("cache" + etag.length()), FirstSeen.forgetful()),
+                            unknown(server.url(PATH))));
             assertEquals(java.util.List.of(PATH, PATH), server.asked);
         }
     }
@@ -117,17 +129,21 @@ class BrokenDownloadTest {
     @Test
     void anInterruptedDownloadGoesOnTheNextTime() throws Exception {
         CountDownLatch interrupted = new CountDownLatch(1);
-        first(exchange -> {
-            LoopbackServer.send(exchange, OLD, "\"one\"", 400_000);
-            ArtifactCacheTest.await(interrupted);
-        }, exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
+        first(
+                exchange -> {
+                    LoopbackServer.send(exchange, OLD, "\"one\"", 400_000);
+                    ArtifactCacheTest.await(interrupted);
+                },
+                exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
         Thread reader = Thread.currentThread();
         Transfer impatient = (bytes, total) -> {
             if (bytes > 0) {
                 reader.interrupt();
             }
         };
-        assertThrows(InterruptedException.class, () -> cache(folder, FirstSeen.forgetful()).fetch(pinned(server.url(PATH), OLD), impatient));
+        assertThrows(
+                InterruptedException.class,
+                () -> cache(folder, FirstSeen.forgetful()).fetch(pinned(server.url(PATH), OLD), impatient));
         interrupted.countDown();
         assertHolds(OLD, fetch(cache(folder, FirstSeen.forgetful()), pinned(server.url(PATH), OLD)));
         assertTrue(offset(1) > 0, server.asked.toString());
@@ -138,16 +154,20 @@ class BrokenDownloadTest {
         CountDownLatch interrupted = new CountDownLatch(1);
         byte[] wrong = OLD.clone();
         wrong[1000] ^= 1;
-        first(exchange -> {
-            LoopbackServer.send(exchange, wrong, "\"one\"", 400_000);
-            ArtifactCacheTest.await(interrupted);
-        }, exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
+        first(
+                exchange -> {
+                    LoopbackServer.send(exchange, wrong, "\"one\"", 400_000);
+                    ArtifactCacheTest.await(interrupted);
+                },
+                exchange -> LoopbackServer.send(exchange, OLD, "\"one\"", OLD.length));
         Thread reader = Thread.currentThread();
-        assertThrows(InterruptedException.class, () -> cache(folder, FirstSeen.forgetful()).fetch(pinned(server.url(PATH), OLD), (bytes, total) -> {
-            if (bytes > 0) {
-                reader.interrupt();
-            }
-        }));
+        assertThrows(
+                InterruptedException.class,
+                () -> cache(folder, FirstSeen.forgetful()).fetch(pinned(server.url(PATH), OLD), (bytes, total) -> {
+                    if (bytes > 0) {
+                        reader.interrupt();
+                    }
+                }));
         interrupted.countDown();
         assertHolds(OLD, fetch(cache(folder, FirstSeen.forgetful()), pinned(server.url(PATH), OLD)));
         assertEquals(PATH, server.asked.getLast());

@@ -22,22 +22,32 @@ class BuiltInReleasesTest {
     @Test
     void namesEveryComponentWithItsFiles() throws Exception {
         Releases releases = read(Sources.upstream());
-        assertEquals(Set.of("sealed-secrets", "cert-manager", "metallb", "traefik", "argo-cd"), releases.others().keySet());
-        assertEquals(Set.of("crds", "rbac"), releases.others().get("traefik").files().keySet());
-        assertEquals(Set.of("manifest", "ha"), releases.others().get("argo-cd").files().keySet());
+        assertEquals(
+                Set.of("sealed-secrets", "cert-manager", "metallb", "traefik", "argo-cd"),
+                releases.others().keySet());
+        assertEquals(
+                Set.of("crds", "rbac"), releases.others().get("traefik").files().keySet());
+        assertEquals(
+                Set.of("manifest", "ha"),
+                releases.others().get("argo-cd").files().keySet());
         assertEquals(Set.of(Arch.values()), releases.k3s().binary().keySet());
         assertEquals(Set.of(Arch.values()), releases.k3s().images().keySet());
-        assertTrue(releases.kubeVip().image().endsWith(":" + releases.kubeVip().version()), releases.kubeVip().image());
+        assertTrue(
+                releases.kubeVip().image().endsWith(":" + releases.kubeVip().version()),
+                releases.kubeVip().image());
     }
 
     @Test
     void checksBinariesAndImagesAgainstTheReleasesOwnSums() throws Exception {
         Releases.K3s k3s = read(Sources.upstream()).k3s();
-        String release = "https://github.com/k3s-io/k3s/releases/download/" + k3s.version().replace("+", "%2B") + "/";
+        String release = "https://github.com/k3s-io/k3s/releases/download/"
+                + k3s.version().replace("+", "%2B") + "/";
         assertEquals(release + "k3s", k3s.binary().get(Arch.AMD64).url());
         assertEquals(release + "k3s-arm64", k3s.binary().get(Arch.ARM64).url());
-        assertEquals(release + "sha256sum-arm64.txt", k3s.binary().get(Arch.ARM64).checksums());
-        assertEquals(release + "sha256sum-amd64.txt", k3s.images().get(Arch.AMD64).checksums());
+        assertEquals(
+                release + "sha256sum-arm64.txt", k3s.binary().get(Arch.ARM64).checksums());
+        assertEquals(
+                release + "sha256sum-amd64.txt", k3s.images().get(Arch.AMD64).checksums());
         assertNull(k3s.installer().sha256());
         assertNull(k3s.installer().checksums());
     }
@@ -47,8 +57,12 @@ class BuiltInReleasesTest {
     void theAddressesOfAnotherK3sFollow() throws Exception {
         Releases.K3s k3s = read(Sources.upstream()).k3s();
         Releases.K3s other = k3s.at("v1.33.1+k3s2").orElseThrow();
-        assertEquals("https://github.com/k3s-io/k3s/releases/download/v1.33.1%2Bk3s2/k3s-arm64", other.binary().get(Arch.ARM64).url());
-        assertEquals("https://github.com/k3s-io/k3s/releases/download/v1.33.1%2Bk3s2/sha256sum-arm64.txt", other.binary().get(Arch.ARM64).checksums());
+        assertEquals(
+                "https://github.com/k3s-io/k3s/releases/download/v1.33.1%2Bk3s2/k3s-arm64",
+                other.binary().get(Arch.ARM64).url());
+        assertEquals(
+                "https://github.com/k3s-io/k3s/releases/download/v1.33.1%2Bk3s2/sha256sum-arm64.txt",
+                other.binary().get(Arch.ARM64).checksums());
         assertTrue(k3s.at("v1.33.1+rke2r1").isEmpty());
     }
 
@@ -62,9 +76,12 @@ class BuiltInReleasesTest {
 
     @Test
     void aFolderWithoutAListIsAskedByHostAndPath(@TempDir Path mirror) throws Exception {
-        Releases.K3s k3s = read(new Sources(mirror.toString(), null, new TreeMap<>())).k3s();
+        Releases.K3s k3s =
+                read(new Sources(mirror.toString(), null, new TreeMap<>())).k3s();
         assertEquals(
-                mirror.resolve("raw.githubusercontent.com/k3s-io/k3s").resolve(k3s.version()).resolve("install.sh"),
+                mirror.resolve("raw.githubusercontent.com/k3s-io/k3s")
+                        .resolve(k3s.version())
+                        .resolve("install.sh"),
                 Path.of(URI.create(k3s.installer().url())));
     }
 
@@ -72,7 +89,9 @@ class BuiltInReleasesTest {
         List<Download> all = new ArrayList<>(List.of(releases.k3s().installer()));
         all.addAll(releases.k3s().binary().values());
         all.addAll(releases.k3s().images().values());
-        releases.others().values().forEach(component -> all.addAll(component.files().values()));
+        releases.others()
+                .values()
+                .forEach(component -> all.addAll(component.files().values()));
         return all;
     }
 

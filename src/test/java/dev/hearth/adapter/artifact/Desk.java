@@ -40,7 +40,8 @@ final class Desk {
     }
 
     static String sum(byte[] content) throws Exception {
-        return HexFormat.of().formatHex(java.security.MessageDigest.getInstance("SHA-256").digest(content));
+        return HexFormat.of()
+                .formatHex(java.security.MessageDigest.getInstance("SHA-256").digest(content));
     }
 
     static Download pinned(String url, byte[] content) throws Exception {

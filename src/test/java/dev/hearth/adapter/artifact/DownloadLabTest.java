@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The projects' own names and a mirror, as the lab serves them. The JVM must trust the lab's CA ({@code javax.net.ssl.trustStore});
- * {@code -Dlab.mirror} says where the mirror is.
+ * The projects' own names and a mirror, as the lab serves them. The JVM must trust the lab's CA
+ * ({@code javax.net.ssl.trustStore}); {@code -Dlab.mirror} says where the mirror is.
  */
 @Tag("desk")
 class DownloadLabTest {
@@ -38,8 +38,10 @@ class DownloadLabTest {
     @Test
     void theProjectsOwnNamesServeWhatTheirSumsSay() throws Exception {
         ArtifactCache cache = cache(folder.resolve("cache"), new LockFile(folder.resolve("lock.yaml")));
-        Releases.K3s k3s = cache.releases(new Sources(null, upstream().toString(), new TreeMap<>())).k3s();
-        for (Download pinned : new Download[] {k3s.binary().get(Arch.AMD64), k3s.images().get(Arch.AMD64), k3s.installer()}) {
+        Releases.K3s k3s = cache.releases(new Sources(null, upstream().toString(), new TreeMap<>()))
+                .k3s();
+        for (Download pinned :
+                new Download[] {k3s.binary().get(Arch.AMD64), k3s.images().get(Arch.AMD64), k3s.installer()}) {
             assertEquals(Provenance.PINNED, timed(cache, pinned).provenance());
         }
     }
@@ -47,7 +49,8 @@ class DownloadLabTest {
     @Test
     void theReleasesOwnChecksumFileAgrees() throws Exception {
         ArtifactCache cache = cache(folder.resolve("cache"), new LockFile(folder.resolve("lock.yaml")));
-        Releases.K3s k3s = cache.releases(new Sources(null, upstream().toString(), new TreeMap<>())).k3s();
+        Releases.K3s k3s = cache.releases(new Sources(null, upstream().toString(), new TreeMap<>()))
+                .k3s();
         Download binary = k3s.binary().get(Arch.AMD64);
         Fetched published = timed(cache, new Download(binary.name(), binary.url(), null, binary.checksums()));
         assertEquals(Provenance.PUBLISHED, published.provenance());
@@ -65,14 +68,18 @@ class DownloadLabTest {
         assertTrue(binary.url().startsWith(MIRROR), binary.url());
         Fetched fetched = timed(cache, binary);
         long begin = System.nanoTime();
-        assertEquals(Optional.of(fetched), cache(folder.resolve("cache"), FirstSeen.forgetful()).cached(binary));
+        assertEquals(
+                Optional.of(fetched),
+                cache(folder.resolve("cache"), FirstSeen.forgetful()).cached(binary));
         System.out.printf("checked again: %d ms%n", (System.nanoTime() - begin) / 1_000_000);
     }
 
     private static Fetched timed(ArtifactCache cache, Download download) throws Exception {
         long begin = System.nanoTime();
         Fetched fetched = fetch(cache, download);
-        System.out.printf("%s: %.1f MB in %d ms%n", download.name(), fetched.size() / 1e6, (System.nanoTime() - begin) / 1_000_000);
+        System.out.printf(
+                "%s: %.1f MB in %d ms%n",
+                download.name(), fetched.size() / 1e6, (System.nanoTime() - begin) / 1_000_000);
         return fetched;
     }
 
@@ -80,7 +87,10 @@ class DownloadLabTest {
     private Path upstream() throws Exception {
         Path file = folder.resolve("releases-upstream.yaml");
         try (HttpClient client = HttpClient.newHttpClient()) {
-            client.send(HttpRequest.newBuilder(URI.create(MIRROR + "releases-upstream.yaml")).build(), BodyHandlers.ofFile(file));
+            client.send(
+                    HttpRequest.newBuilder(URI.create(MIRROR + "releases-upstream.yaml"))
+                            .build(),
+                    BodyHandlers.ofFile(file));
         }
         assertTrue(Files.size(file) > 0);
         return file;

@@ -48,7 +48,9 @@ class ImageRegistriesTest {
     @Test
     void theManifestOfTheNodesProcessorNamesTheCompressedLayers() throws Exception {
         server.text("/v2/home/app/manifests/v1", INDEX);
-        server.text("/v2/home/app/manifests/sha256:bb", "{\"config\":{\"size\":7},\"layers\":[{\"size\":1000},{\"size\":5000000000}]}");
+        server.text(
+                "/v2/home/app/manifests/sha256:bb",
+                "{\"config\":{\"size\":7},\"layers\":[{\"size\":1000},{\"size\":5000000000}]}");
         server.text("/v2/home/app/manifests/sha256:aa", "{\"config\":{\"size\":1},\"layers\":[]}");
         assertEquals(Optional.of(5_000_001_007L), size(Arch.AMD64));
         assertEquals(Optional.of(1L), size(Arch.ARM64));
@@ -59,9 +61,13 @@ class ImageRegistriesTest {
         server.text("/token", "{\"token\":\"for-all\"}");
         server.on("/v2/home/app/manifests/v1", exchange -> {
             if ("Bearer for-all".equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
-                LoopbackServer.send(exchange, "{\"config\":{\"size\":1},\"layers\":[{\"size\":41}]}".getBytes(), "", 1000);
+                LoopbackServer.send(
+                        exchange, "{\"config\":{\"size\":1},\"layers\":[{\"size\":41}]}".getBytes(), "", 1000);
             } else {
-                refuse(exchange, "Bearer realm=\"" + server.url("/token") + "\",service=\"home\",scope=\"repository:home/app:pull\"");
+                refuse(
+                        exchange,
+                        "Bearer realm=\"" + server.url("/token")
+                                + "\",service=\"home\",scope=\"repository:home/app:pull\"");
             }
         });
         assertEquals(Optional.of(42L), size(Arch.AMD64));
@@ -88,7 +94,9 @@ class ImageRegistriesTest {
 
     /** The registry itself does not exist: who is offline learns that nothing is known, and soon. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"<html>hello</html>", "{}", "{\"manifests\":[]}", "{\"layers\":3}", "[", "''"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"<html>hello</html>", "{}", "{\"manifests\":[]}", "{\"layers\":3}", "[", "''"})
     void whatIsNoManifestTellsNothing(String page) throws Exception {
         server.text("/v2/home/app/manifests/v1", page);
         assertEquals(Optional.empty(), size(Arch.AMD64));
@@ -103,8 +111,11 @@ class ImageRegistriesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "traefik:v3,docker.io,library/traefik,v3", "docker.io/library/traefik:v3,docker.io,library/traefik,v3", "rancher/pause,docker.io,rancher/pause,latest",
-        "ghcr.io/kube-vip/kube-vip:v1,ghcr.io,kube-vip/kube-vip,v1", "localhost:5000/a/b@sha256:0f,localhost:5000,a/b,sha256:0f", "quay.io/x/y:v1@sha256:0f,quay.io,x/y,sha256:0f"
+        "traefik:v3,docker.io,library/traefik,v3", "docker.io/library/traefik:v3,docker.io,library/traefik,v3",
+                "rancher/pause,docker.io,rancher/pause,latest",
+        "ghcr.io/kube-vip/kube-vip:v1,ghcr.io,kube-vip/kube-vip,v1",
+                "localhost:5000/a/b@sha256:0f,localhost:5000,a/b,sha256:0f",
+                "quay.io/x/y:v1@sha256:0f,quay.io,x/y,sha256:0f"
     })
     void namesAreReadAsContainerRuntimesDo(String image, String registry, String path, String reference) {
         assertEquals(new ImageName(registry, path, reference), ImageName.of(image));

@@ -41,11 +41,23 @@ class LockFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\t", "schema: 1\n", "schema: 1\nfiles:\n  x: {url: a, sha256: beef}\n", "schema: 1\nfiles: [1]\n", "files: {}\nother: 1\n"})
+    @ValueSource(
+            strings = {
+                "",
+                "\t",
+                "schema: 1\n",
+                "schema: 1\nfiles:\n  x: {url: a, sha256: beef}\n",
+                "schema: 1\nfiles: [1]\n",
+                "files: {}\nother: 1\n"
+            })
     void aBrokenFileStopsRatherThanTrustsAnew(String broken) throws Exception {
         Path file = Files.writeString(folder.resolve("lock.yaml"), broken);
         LockFile lock = new LockFile(file);
-        assertEquals(file.toString(), refused(ProblemCode.STORE_CORRUPT, () -> lock.sha256("x")).args().get("path"));
+        assertEquals(
+                file.toString(),
+                refused(ProblemCode.STORE_CORRUPT, () -> lock.sha256("x"))
+                        .args()
+                        .get("path"));
         refused(ProblemCode.STORE_CORRUPT, () -> lock.remember("x", "https://a/", SUM));
         assertEquals(broken, Files.readString(file));
     }

@@ -77,7 +77,8 @@ final class LoopbackServer implements AutoCloseable {
         boolean rest = range != null && etag.equals(exchange.getRequestHeaders().getFirst("If-Range"));
         int from = rest ? Integer.parseInt(range.replaceAll("\\D", "")) : 0;
         if (rest) {
-            exchange.getResponseHeaders().set("Content-Range", "bytes " + from + "-" + (content.length - 1) + "/" + content.length);
+            exchange.getResponseHeaders()
+                    .set("Content-Range", "bytes " + from + "-" + (content.length - 1) + "/" + content.length);
         }
         exchange.sendResponseHeaders(rest ? 206 : 200, content.length - from);
         exchange.getResponseBody().write(content, from, Math.min(upTo, content.length) - from);

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MadeTest {
-    @TempDir Path cache;
+    @TempDir
+    Path cache;
 
     private Made by(String program) {
         return new Made(cache.resolve("made"), Optional.of(program));

@@ -107,7 +107,11 @@ class RefusedDownloadTest {
             ArtifactCacheTest.await(end);
         });
         SSLContext usual = SSLContext.getDefault();
-        ArtifactCache hasty = new ArtifactCache(folder, FirstSeen.forgetful(), KnownSums.inMemory(), new Web(clock, Duration.ofMillis(300), () -> usual));
+        ArtifactCache hasty = new ArtifactCache(
+                folder,
+                FirstSeen.forgetful(),
+                KnownSums.inMemory(),
+                new Web(clock, Duration.ofMillis(300), () -> usual));
         Problem problem = refused(ProblemCode.DOWNLOAD_FAILED, () -> fetch(hasty, pinned(server.url("/k3s"), K3S)));
         end.countDown();
         assertEquals(Retry.SOON, problem.retry());
@@ -122,7 +126,9 @@ class RefusedDownloadTest {
         Problem unknown = failed("https://no-such-host.invalid/k3s");
         assertEquals(Retry.AFTER_FIX, unknown.retry(), unknown.detail());
         assertEquals("unknown host", unknown.detail());
-        assertEquals(Retry.AFTER_FIX, failed("https://" + "a".repeat(64) + ".invalid/k3s").retry());
+        assertEquals(
+                Retry.AFTER_FIX,
+                failed("https://" + "a".repeat(64) + ".invalid/k3s").retry());
         assertEquals(2, clock.slept.size());
     }
 
@@ -149,8 +155,14 @@ class RefusedDownloadTest {
             trust.init(keys);
             SSLContext tls = SSLContext.getInstance("TLS");
             tls.init(null, trust.getTrustManagers(), null);
-            ArtifactCache trusting = new ArtifactCache(folder, FirstSeen.forgetful(), KnownSums.inMemory(), new Web(clock, Duration.ofSeconds(20), () -> tls));
-            Problem problem = refused(ProblemCode.DOWNLOAD_FAILED, () -> fetch(trusting, pinned("https://localhost:" + secure.port() + "/k3s", K3S)));
+            ArtifactCache trusting = new ArtifactCache(
+                    folder,
+                    FirstSeen.forgetful(),
+                    KnownSums.inMemory(),
+                    new Web(clock, Duration.ofSeconds(20), () -> tls));
+            Problem problem = refused(
+                    ProblemCode.DOWNLOAD_FAILED,
+                    () -> fetch(trusting, pinned("https://localhost:" + secure.port() + "/k3s", K3S)));
             assertEquals("HTTP 302 to " + server.url("/k3s"), problem.detail());
             assertTrue(server.asked.isEmpty());
         }
@@ -177,7 +189,9 @@ class RefusedDownloadTest {
     void aWebPageInPlaceOfTheChecksumsIsNamed() throws Exception {
         server.file("/k3s", K3S, "");
         server.text("/sums.txt", "<!doctype html>");
-        Problem problem = refused(ProblemCode.DOWNLOAD_NOT_A_FILE, () -> fetch(cache, Desk.published(server.url("/k3s"), server.url("/sums.txt"))));
+        Problem problem = refused(
+                ProblemCode.DOWNLOAD_NOT_A_FILE,
+                () -> fetch(cache, Desk.published(server.url("/k3s"), server.url("/sums.txt"))));
         assertEquals(server.url("/sums.txt"), problem.args().get("url"));
     }
 
@@ -212,11 +226,15 @@ class RefusedDownloadTest {
 
     @Test
     void aFolderServesFilesUnderTheSameChecks() throws Exception {
-        Path file = Files.write(Files.createDirectories(folder.resolve("mirror/v1.0.0+k3s1")).resolve("k3s"), K3S);
+        Path file = Files.write(
+                Files.createDirectories(folder.resolve("mirror/v1.0.0+k3s1")).resolve("k3s"), K3S);
         String url = file.toUri().toString().replace("+", "%2B");
         assertHolds(K3S, fetch(cache, pinned(url, K3S)));
         refused(ProblemCode.DOWNLOAD_CORRUPT, () -> fetch(cache, pinned(url, turned(K3S))));
-        assertHolds(K3S, new ArtifactCache(folder, FirstSeen.forgetful(), KnownSums.inMemory(), Desk.web(clock)).fetch(unknown(url), (bytes, total) -> assertEquals(K3S.length, total)));
+        assertHolds(
+                K3S,
+                new ArtifactCache(folder, FirstSeen.forgetful(), KnownSums.inMemory(), Desk.web(clock))
+                        .fetch(unknown(url), (bytes, total) -> assertEquals(K3S.length, total)));
         Problem absent = failed(folder.resolve("mirror/k3s-arm64").toUri().toString());
         assertEquals(Retry.AFTER_FIX, absent.retry());
         failed(folder.resolve("mirror").toUri().toString());

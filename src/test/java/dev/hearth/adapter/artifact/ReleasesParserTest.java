@@ -37,7 +37,8 @@ class ReleasesParserTest {
         Releases releases = parse(GOOD);
         assertEquals("v1.36.3+k3s1", releases.k3s().version());
         assertEquals(
-                new Download("k3s v1.36.3+k3s1 install.sh", "https://mirror.example/home/net/install.sh", null, null), releases.k3s().installer());
+                new Download("k3s v1.36.3+k3s1 install.sh", "https://mirror.example/home/net/install.sh", null, null),
+                releases.k3s().installer());
         assertEquals(
                 new Download(
                         "k3s v1.36.3+k3s1 (amd64)",
@@ -49,20 +50,26 @@ class ReleasesParserTest {
         assertEquals(Set.of(), releases.k3s().images().keySet());
         assertEquals(new Releases.KubeVip("v1.2.3", "ghcr.io/kube-vip/kube-vip:v1.2.3"), releases.kubeVip());
         assertEquals("3.10", releases.others().get("traefik").version());
-        assertEquals("docker.io/library/traefik:v3.10", releases.others().get("traefik").image());
-        assertEquals("https://mirror.example/crds.yaml", releases.others().get("traefik").files().get("crds").url());
+        assertEquals(
+                "docker.io/library/traefik:v3.10",
+                releases.others().get("traefik").image());
+        assertEquals(
+                "https://mirror.example/crds.yaml",
+                releases.others().get("traefik").files().get("crds").url());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "5 | CDEF}}             | }}",
-        "8 | , crds:            | , crd:",
-        "6 | checksums: {amd64: | checksums: {x86: a, amd64:",
-        "8 | traefik:           | longhorn:",
-        "8 | version: 3.10, image | version: 3.10, version: 3.11, image",
-        "7 | , image:           | , picture:",
-        "4 | {url: net/install.sh} | [net/install.sh]",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "5 | CDEF}}             | }}",
+                "8 | , crds:            | , crd:",
+                "6 | checksums: {amd64: | checksums: {x86: a, amd64:",
+                "8 | traefik:           | longhorn:",
+                "8 | version: 3.10, image | version: 3.10, version: 3.11, image",
+                "7 | , image:           | , picture:",
+                "4 | {url: net/install.sh} | [net/install.sh]",
+            })
     void whatIsWrongIsNamedWithItsLine(int line, String found, String instead) {
         Problem problem = refused(ProblemCode.RELEASES_UNREADABLE, () -> parse(GOOD.replace(found, instead)));
         String place = problem.args().get("source");
@@ -72,22 +79,31 @@ class ReleasesParserTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "schema: 1       | schema: 2       | schema: 2, not 1",
-        "schema: 1       | # none          | schema: null, not 1",
-        "version: v1.2.3 | version: ' '    | kube-vip: version: missing",
-        "installer:       | # nstaller:       | k3s: installer: missing",
-        "{url: net/install.sh} | {sha256: } | k3s: installer: url: missing",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "schema: 1       | schema: 2       | schema: 2, not 1",
+                "schema: 1       | # none          | schema: null, not 1",
+                "version: v1.2.3 | version: ' '    | kube-vip: version: missing",
+                "installer:       | # nstaller:       | k3s: installer: missing",
+                "{url: net/install.sh} | {sha256: } | k3s: installer: url: missing",
+            })
     void whatIsMissingIsNamed(String found, String instead, String words) {
         Problem problem = refused(ProblemCode.RELEASES_UNREADABLE, () -> parse(GOOD.replace(found, instead)));
         assertTrue(problem.detail().contains(words), problem.detail());
     }
 
     @ParameterizedTest
-    @CsvSource({"ftp://host/k3s", "file:///etc/passwd", "'not an address'", "https:///k3s", "https://user:secret@host/k3s"})
+    @CsvSource({
+        "ftp://host/k3s",
+        "file:///etc/passwd",
+        "'not an address'",
+        "https:///k3s",
+        "https://user:secret@host/k3s"
+    })
     void anAddressThatCannotBeFetchedIsRefusedWithoutItsPassword(String url) {
-        Problem problem = refused(ProblemCode.RELEASES_UNREADABLE, () -> parse(GOOD.replace("net/install.sh", "\"" + url + "\"")));
+        Problem problem = refused(
+                ProblemCode.RELEASES_UNREADABLE, () -> parse(GOOD.replace("net/install.sh", "\"" + url + "\"")));
         assertTrue(!problem.detail().contains("secret"), problem.detail());
     }
 
@@ -104,10 +120,14 @@ class ReleasesParserTest {
 
     @Test
     void aMirrorWithoutAListIsAskedByHostAndPath() throws Exception {
-        Addresses addresses = new Addresses(URI.create("file:/home/releases.yaml"), URI.create("http://mirror.example:8080/internet/"));
-        Releases.K3s k3s = new ReleasesParser("releases.yaml", addresses).parse(GOOD.getBytes(StandardCharsets.UTF_8)).k3s();
+        Addresses addresses = new Addresses(
+                URI.create("file:/home/releases.yaml"), URI.create("http://mirror.example:8080/internet/"));
+        Releases.K3s k3s = new ReleasesParser("releases.yaml", addresses)
+                .parse(GOOD.getBytes(StandardCharsets.UTF_8))
+                .k3s();
         assertEquals(
-                "http://mirror.example:8080/internet/github.com/k3s-io/k3s/releases/download/v1.36.3%2Bk3s1/k3s", k3s.binary().get(Arch.AMD64).url());
+                "http://mirror.example:8080/internet/github.com/k3s-io/k3s/releases/download/v1.36.3%2Bk3s1/k3s",
+                k3s.binary().get(Arch.AMD64).url());
         assertEquals("file:/home/net/install.sh", k3s.installer().url());
         assertNull(k3s.installer().checksums());
     }

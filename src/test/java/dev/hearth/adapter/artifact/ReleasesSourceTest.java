@@ -55,7 +55,9 @@ class ReleasesSourceTest {
         for (String mirror : new String[] {server.url("/mirror"), server.url("/mirror/")}) {
             Releases releases = read(mirror, given.toString());
             assertEquals("v1-mirror", releases.k3s().version());
-            assertEquals(server.url("/mirror/files/install.sh"), releases.k3s().installer().url());
+            assertEquals(
+                    server.url("/mirror/files/install.sh"),
+                    releases.k3s().installer().url());
         }
     }
 
@@ -65,7 +67,9 @@ class ReleasesSourceTest {
         for (String mirror : new String[] {folder.toString(), folder.toUri().toString()}) {
             Releases releases = read(mirror, null);
             assertEquals("v1-folder", releases.k3s().version());
-            assertEquals(folder.resolve("files/install.sh"), Path.of(URI.create(releases.k3s().installer().url())));
+            assertEquals(
+                    folder.resolve("files/install.sh"),
+                    Path.of(URI.create(releases.k3s().installer().url())));
         }
     }
 
@@ -74,7 +78,9 @@ class ReleasesSourceTest {
         Path given = Files.writeString(folder.resolve("mine.yaml"), LIST.formatted("v1-mine"));
         Releases releases = read(null, given.toString());
         assertEquals("v1-mine", releases.k3s().version());
-        assertEquals(folder.resolve("files/install.sh"), Path.of(URI.create(releases.k3s().installer().url())));
+        assertEquals(
+                folder.resolve("files/install.sh"),
+                Path.of(URI.create(releases.k3s().installer().url())));
     }
 
     /** What an older Hearth built with counts until an upgrade has ended well. */
@@ -96,7 +102,11 @@ class ReleasesSourceTest {
         assertEquals(Map.of("kube-vip", "v1.2.4"), older.newer(own));
         assertEquals(own, cache.newest(Sources.upstream(), older));
         Path named = Files.writeString(folder.resolve("mine.yaml"), LIST.formatted("v1-mine"));
-        assertEquals("v1-mine", cache.releases(new Sources(null, named.toString(), new TreeMap<>())).k3s().version());
+        assertEquals(
+                "v1-mine",
+                cache.releases(new Sources(null, named.toString(), new TreeMap<>()))
+                        .k3s()
+                        .version());
 
         Files.writeString(kept, text.replace("v1.2.4", "v1.10.0"));
         Releases newer = cache.releases(Sources.upstream());
@@ -109,8 +119,14 @@ class ReleasesSourceTest {
     void aMirrorWithoutAListServesTheAddressesOfTheOther() throws Exception {
         Path given = Files.writeString(folder.resolve("mine.yaml"), LIST.formatted("v1-mine"));
         Releases.K3s k3s = read(server.url("/mirror"), given.toString()).k3s();
-        assertEquals(server.url("/mirror/github.com/k3s-arm64"), k3s.binary().values().iterator().next().url());
-        assertTrue(read(server.url("/"), null).k3s().installer().url().startsWith(server.url("/raw.githubusercontent.com/")));
+        assertEquals(
+                server.url("/mirror/github.com/k3s-arm64"),
+                k3s.binary().values().iterator().next().url());
+        assertTrue(read(server.url("/"), null)
+                .k3s()
+                .installer()
+                .url()
+                .startsWith(server.url("/raw.githubusercontent.com/")));
     }
 
     @Test
@@ -131,11 +147,15 @@ class ReleasesSourceTest {
         assertEquals(Retry.SOON, busy.retry());
         assertEquals(Field.of("mirror"), busy.field());
         server.status("/releases.yaml", 403);
-        assertEquals(Retry.AFTER_FIX, refused(ProblemCode.MIRROR_UNREACHABLE, () -> read(server.url("/"), null)).retry());
+        assertEquals(
+                Retry.AFTER_FIX,
+                refused(ProblemCode.MIRROR_UNREACHABLE, () -> read(server.url("/"), null))
+                        .retry());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ftp://host/", "http://", "https://me:secret@host/", "http://a b/", "/no/such/folder", "nul\0l"})
+    @ValueSource(
+            strings = {"ftp://host/", "http://", "https://me:secret@host/", "http://a b/", "/no/such/folder", "nul\0l"})
     void whatIsNoMirrorIsNamedWithoutItsPassword(String mirror) {
         Problem problem = refused(ProblemCode.MIRROR_UNREACHABLE, () -> read(mirror, null));
         assertEquals(Field.of("mirror"), problem.field());
@@ -146,7 +166,9 @@ class ReleasesSourceTest {
     void aListOfOnesOwnThatIsMissingOrNoiseIsNamedAtItsField() throws Exception {
         Path noise = folder.resolve("noise.yaml");
         Files.write(noise, Desk.content(3, 10_000_000));
-        for (String given : new String[] {noise.toString(), folder.resolve("absent.yaml").toString(), folder.toString(), "nul\0l"}) {
+        for (String given :
+                new String[] {noise.toString(), folder.resolve("absent.yaml").toString(), folder.toString(), "nul\0l"
+                }) {
             Problem problem = refused(ProblemCode.RELEASES_UNREADABLE, () -> read(null, given));
             assertEquals(Field.of("releases"), problem.field());
         }

@@ -32,16 +32,22 @@ class SpeedsTest {
 
     @Test
     void aLargeFileTellsHowFastItsServerIs() {
-        assertEquals(Optional.of(LARGE / 8), after(FILE, 0, LARGE, 8).of(URI.create("https://github.com/another/file")));
+        assertEquals(
+                Optional.of(LARGE / 8), after(FILE, 0, LARGE, 8).of(URI.create("https://github.com/another/file")));
         assertEquals(Optional.empty(), after(FILE, 0, LARGE, 8).of(URI.create("http://mirror.home.arpa/k3s")));
-        assertEquals(Optional.of(LARGE / 4), after(FILE, LARGE / 2, LARGE, 2).of(FILE), "what was there before did not come now");
+        assertEquals(
+                Optional.of(LARGE / 4),
+                after(FILE, LARGE / 2, LARGE, 2).of(FILE),
+                "what was there before did not come now");
     }
 
     @Test
     void whatTellsNothingIsNotKept() throws Exception {
         assertEquals(Optional.empty(), after(FILE, 0, Speeds.ENOUGH - 1, 1).of(FILE));
         assertEquals(Optional.empty(), after(FILE, LARGE - 1, LARGE, 1).of(FILE));
-        assertEquals(Optional.empty(), after(URI.create("file:///media/stick/k3s"), 0, LARGE, 1).of(URI.create("file:///media/stick/k3s")));
+        assertEquals(
+                Optional.empty(),
+                after(URI.create("file:///media/stick/k3s"), 0, LARGE, 1).of(URI.create("file:///media/stick/k3s")));
         Speeds speeds = after(FILE, 0, LARGE, 8);
         Files.writeString(Files.list(folder.resolve("speed")).findFirst().orElseThrow(), "broken");
         assertEquals(Optional.empty(), speeds.of(FILE));

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class CommandDesktopTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     /** @param awake in the place of the system's commands; {@code announce} likewise */
     private record Played(List<List<String>> awake, List<List<String>> announce) implements SystemCommands {
@@ -36,12 +37,21 @@ class CommandDesktopTest {
     }
 
     private ProcessHandle guard() {
-        return ProcessHandle.current().children().filter(child -> child.info().commandLine().orElse("").contains(folder.toString())).findFirst().orElseThrow();
+        return ProcessHandle.current()
+                .children()
+                .filter(child -> child.info().commandLine().orElse("").contains(folder.toString()))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
     void whatIsMissingOrRefusesIsPassedOverAndTheGuardEndsWhenItIsClosed() throws Exception {
-        CommandDesktop desktop = desktop(List.of(List.of("no-such-command"), List.of("false"), List.of("tail", "-f", "/dev/null", folder + "/none")), List.of());
+        CommandDesktop desktop = desktop(
+                List.of(
+                        List.of("no-such-command"),
+                        List.of("false"),
+                        List.of("tail", "-f", "/dev/null", folder + "/none")),
+                List.of());
         Awake awake = desktop.stayAwake("a run").orElseThrow();
         ProcessHandle guard = guard();
         assertTrue(guard.isAlive());
@@ -71,7 +81,8 @@ class CommandDesktopTest {
 
     @Test
     void withoutAnyCommandItIsQuiet() {
-        CommandDesktop desktop = desktop(List.of(List.of("no-such-command")), List.of(List.of("no-such-command"), List.of("false")));
+        CommandDesktop desktop =
+                desktop(List.of(List.of("no-such-command")), List.of(List.of("no-such-command"), List.of("false")));
         assertTrue(desktop.stayAwake("a run").isEmpty());
         assertFalse(desktop.announce("home", "ready"));
     }
@@ -79,7 +90,9 @@ class CommandDesktopTest {
     @Test
     void theFirstThatCanTellsTheUser() throws IOException {
         Path told = folder.resolve("told");
-        CommandDesktop desktop = desktop(List.of(), List.of(List.of("false"), List.of("touch", told.toString()), List.of("touch", told + "-twice")));
+        CommandDesktop desktop = desktop(
+                List.of(),
+                List.of(List.of("false"), List.of("touch", told.toString()), List.of("touch", told + "-twice")));
         assertTrue(desktop.announce("home", "ready"));
         assertTrue(Files.exists(told));
         assertFalse(Files.exists(Path.of(told + "-twice")));
@@ -90,8 +103,14 @@ class CommandDesktopTest {
         String name = "a\"; do shell script \"x";
         for (String os : List.of("Linux", "Mac OS X")) {
             for (List<String> command : SystemCommands.of(os).announce(name, "text")) {
-                assertEquals(1, command.stream().filter(word -> word.contains("do shell")).count());
-                assertTrue(command.contains(name) || command.contains("\"a\\\"; do shell script \\\"x\""), command.toString());
+                assertEquals(
+                        1,
+                        command.stream()
+                                .filter(word -> word.contains("do shell"))
+                                .count());
+                assertTrue(
+                        command.contains(name) || command.contains("\"a\\\"; do shell script \\\"x\""),
+                        command.toString());
             }
         }
         assertTrue(SystemCommands.of("Windows 11").announce(name, "text").isEmpty());

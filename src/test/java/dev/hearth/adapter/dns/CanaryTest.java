@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import org.xbill.DNS.TSIG;
 
-/** Nothing secret is in an exception, its causes, an object's text or a log, even one that is turned up as far as it goes. */
+/**
+ * Nothing secret is in an exception, its causes, an object's text or a log, even one that is turned up as far as it
+ * goes.
+ */
 class CanaryTest {
     private static final String CANARY = "Canary0Canary1Canary2Canary3Canary4Canary5";
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -64,11 +67,24 @@ class CanaryTest {
 
     @Test
     void credentialsAreNowhere() throws Exception {
-        answers.on("GET /2013-04-01/hostedzonesbyname", 403, "<ErrorResponse><Error><Code>SignatureDoesNotMatch</Code><Message>no</Message></Error></ErrorResponse>");
-        answers.on("GET /zones?status=active&per_page=50&page=1", 403, "{\"success\":false,\"errors\":[{\"code\":9109,\"message\":\"Invalid access token\"}]}");
-        answers.on("GET /domains?per_page=200&page=1", 401, "{\"id\":\"Unauthorized\",\"message\":\"Unable to authenticate you\"}");
-        ProviderApis apis = new ProviderApis(new Endpoints(answers.uri(), answers.uri(), answers.uri()), new Throttling(time -> {}));
-        List<DnsProvider> providers = List.of(new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"), new DnsProvider.Cloudflare(), new DnsProvider.DigitalOcean());
+        answers.on(
+                "GET /2013-04-01/hostedzonesbyname",
+                403,
+                "<ErrorResponse><Error><Code>SignatureDoesNotMatch</Code><Message>no</Message></Error></ErrorResponse>");
+        answers.on(
+                "GET /zones?status=active&per_page=50&page=1",
+                403,
+                "{\"success\":false,\"errors\":[{\"code\":9109,\"message\":\"Invalid access token\"}]}");
+        answers.on(
+                "GET /domains?per_page=200&page=1",
+                401,
+                "{\"id\":\"Unauthorized\",\"message\":\"Unable to authenticate you\"}");
+        ProviderApis apis = new ProviderApis(
+                new Endpoints(answers.uri(), answers.uri(), answers.uri()), new Throttling(time -> {}));
+        List<DnsProvider> providers = List.of(
+                new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"),
+                new DnsProvider.Cloudflare(),
+                new DnsProvider.DigitalOcean());
         for (DnsProvider provider : providers) {
             failing(apis, provider, Secret.of(CANARY));
             failing(apis, provider, Secret.of(CANARY + "\n"));
@@ -78,17 +94,24 @@ class CanaryTest {
         for (int port : new int[] {primary.port(), 1}) {
             failing(apis, new DnsProvider.Rfc2136("127.0.0.1", port, "hearth.", TsigAlgorithm.HMAC_SHA256), key);
         }
-        failing(apis, new DnsProvider.Rfc2136("127.0.0.1", primary.port(), "hearth.", TsigAlgorithm.HMAC_SHA256), Secret.of(CANARY + "!"));
+        failing(
+                apis,
+                new DnsProvider.Rfc2136("127.0.0.1", primary.port(), "hearth.", TsigAlgorithm.HMAC_SHA256),
+                Secret.of(CANARY + "!"));
         answers.close();
         for (DnsProvider provider : providers) {
             failing(apis, provider, Secret.of(CANARY));
         }
-        assertTrue(answers.authorizations.stream().anyMatch(header -> header.contains(CANARY)), "the canary was never sent, so this test proves nothing");
+        assertTrue(
+                answers.authorizations.stream().anyMatch(header -> header.contains(CANARY)),
+                "the canary was never sent, so this test proves nothing");
         assertTrue(log.list.size() > 10, "nothing was logged, so this test proves nothing");
         for (String canary : List.of(CANARY, key.revealText(), key.revealText().substring(4))) {
             assertFalse(told.toString().contains(canary), told::toString);
             for (ILoggingEvent event : List.copyOf(log.list)) {
-                assertFalse(event.getFormattedMessage().contains(canary), () -> event.getLoggerName() + ": " + event.getFormattedMessage());
+                assertFalse(
+                        event.getFormattedMessage().contains(canary),
+                        () -> event.getLoggerName() + ": " + event.getFormattedMessage());
             }
         }
     }

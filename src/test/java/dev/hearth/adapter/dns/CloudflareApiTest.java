@@ -41,7 +41,8 @@ class CloudflareApiTest {
     void start() throws Exception {
         cloudflare = new RecordedAnswers();
         Endpoints endpoints = new Endpoints(null, cloudflare.uri(), cloudflare.uri());
-        api = new ProviderApis(endpoints, new Throttling(pauses::add)).open(new DnsProvider.Cloudflare(), Secret.of("Sn3lZJTBX6kkg7OdcBUAxOO963GEIyGQqnFTOFYY"));
+        api = new ProviderApis(endpoints, new Throttling(pauses::add))
+                .open(new DnsProvider.Cloudflare(), Secret.of("Sn3lZJTBX6kkg7OdcBUAxOO963GEIyGQqnFTOFYY"));
     }
 
     @AfterEach
@@ -52,7 +53,9 @@ class CloudflareApiTest {
 
     @Test
     void zonesComeInPages() throws Exception {
-        cloudflare.on(ZONES + 1, 200, page("aaaa", "example.com", 2)).on(ZONES + 2, 200, page("023e", "home.example.com", 2));
+        cloudflare
+                .on(ZONES + 1, 200, page("aaaa", "example.com", 2))
+                .on(ZONES + 2, 200, page("023e", "home.example.com", 2));
         assertEquals(ZONE, api.zoneOf("_x.home.example.com"));
         assertEquals(new DnsZone("aaaa", "example.com"), api.zoneOf("nothome.example.com"));
         Problem missing = refused(() -> api.zoneOf("example.org"));
@@ -69,10 +72,14 @@ class CloudflareApiTest {
 
     @Test
     void aTextIsWrittenInQuotesWithTheLeastTimeToLive() throws Exception {
-        cloudflare.on("POST /zones/023e/dns_records", 200, "{\"result\":{\"id\":\"372e\"},\"success\":true,\"errors\":[],\"messages\":[]}");
+        cloudflare.on(
+                "POST /zones/023e/dns_records",
+                200,
+                "{\"result\":{\"id\":\"372e\"},\"success\":true,\"errors\":[],\"messages\":[]}");
         api.addText(ZONE, "_x.home.example.com", "one");
         String asked = cloudflare.asked.getFirst();
-        for (String part : List.of("\"content\":\"\\\"one\\\"\"", "\"ttl\":60", "\"type\":\"TXT\"", "\"name\":\"_x.home.example.com\"")) {
+        for (String part : List.of(
+                "\"content\":\"\\\"one\\\"\"", "\"ttl\":60", "\"type\":\"TXT\"", "\"name\":\"_x.home.example.com\"")) {
             assertTrue(asked.contains(part), asked);
         }
     }
@@ -85,20 +92,35 @@ class CloudflareApiTest {
 
     @Test
     void onlyTheTextIsRemovedAndOnceGoneIsFine() throws Exception {
-        cloudflare.on(RECORDS, 200, records()).on("DELETE /zones/023e/dns_records/b2", 404, error(81044, "Record does not exist."));
+        cloudflare
+                .on(RECORDS, 200, records())
+                .on("DELETE /zones/023e/dns_records/b2", 404, error(81044, "Record does not exist."));
         api.removeText(ZONE, "_x.home.example.com", "two");
         assertEquals(List.of(RECORDS, "DELETE /zones/023e/dns_records/b2"), cloudflare.asked);
     }
 
     @Test
     void refusalsAreNamed() {
-        refusedZones(400, "{\"success\":false,\"errors\":[{\"code\":6003,\"message\":\"Invalid request headers\",\"error_chain\":"
-                + "[{\"code\":6111,\"message\":\"Invalid format for Authorization header\"}]}],\"messages\":[],\"result\":null}", ProblemCode.DNS_CREDENTIAL_SHAPE);
+        refusedZones(
+                400,
+                "{\"success\":false,\"errors\":[{\"code\":6003,\"message\":\"Invalid request headers\",\"error_chain\":"
+                        + "[{\"code\":6111,\"message\":\"Invalid format for Authorization header\"}]}],\"messages\":[],\"result\":null}",
+                ProblemCode.DNS_CREDENTIAL_SHAPE);
         refusedZones(403, error(9109, "Invalid access token"), ProblemCode.DNS_CREDENTIAL_UNKNOWN);
         refusedZones(401, error(1000, "Invalid API Token"), ProblemCode.DNS_CREDENTIAL_UNKNOWN);
         refusedZones(403, error(10000, "Authentication error"), ProblemCode.DNS_CREDENTIAL_UNKNOWN);
-        assertEquals("Zone:Read", refusedZones(403, error(9109, "Unauthorized to access requested resource"), ProblemCode.DNS_CREDENTIAL_FORBIDDEN).args().get("permission"));
-        assertEquals(Retry.SOON, refusedZones(502, "<html>Bad gateway</html>", ProblemCode.DNS_UNREACHABLE).retry());
+        assertEquals(
+                "Zone:Read",
+                refusedZones(
+                                403,
+                                error(9109, "Unauthorized to access requested resource"),
+                                ProblemCode.DNS_CREDENTIAL_FORBIDDEN)
+                        .args()
+                        .get("permission"));
+        assertEquals(
+                Retry.SOON,
+                refusedZones(502, "<html>Bad gateway</html>", ProblemCode.DNS_UNREACHABLE)
+                        .retry());
         refusedZones(200, "<html>sign in to the hotel</html>", ProblemCode.DNS_REJECTED);
     }
 
@@ -111,13 +133,17 @@ class CloudflareApiTest {
         });
         assertEquals(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, problem.code());
         assertEquals("DNS:Edit", problem.args().get("permission"));
-        assertEquals("https://dash.cloudflare.com/profile/api-tokens", problem.args().get("page"));
+        assertEquals(
+                "https://dash.cloudflare.com/profile/api-tokens", problem.args().get("page"));
     }
 
     @Test
     void pausesAreAsLongAsCloudflareSays() throws Exception {
         String slow = error(971, "Please wait and consider throttling your request speed");
-        cloudflare.on(ZONES + 1, 429, slow, "Retry-After", "7").on(ZONES + 1, 429, slow).on(ZONES + 1, 200, page("023e", "home.example.com", 1));
+        cloudflare
+                .on(ZONES + 1, 429, slow, "Retry-After", "7")
+                .on(ZONES + 1, 429, slow)
+                .on(ZONES + 1, 200, page("023e", "home.example.com", 1));
         assertEquals(ZONE, api.zoneOf("home.example.com"));
         assertEquals(List.of(Duration.ofSeconds(7), Duration.ofSeconds(1)), pauses);
     }
@@ -146,15 +172,25 @@ class CloudflareApiTest {
         try (ServerSocket server = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> {
                 try {
-                    server.accept().getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n{".getBytes(StandardCharsets.US_ASCII));
+                    server.accept()
+                            .getOutputStream()
+                            .write("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\n{"
+                                    .getBytes(StandardCharsets.US_ASCII));
                 } catch (IOException e) {
                     // the test is over
                 }
             });
             URI uri = URI.create("http://127.0.0.1:" + server.getLocalPort());
             assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
-                try (DnsApi asked = new CloudflareApi(new Rest(uri, Secret.of("token"), Vendor.CLOUDFLARE, new Throttling(pauses::add), Duration.ofMillis(500)))) {
-                    assertEquals(ProblemCode.DNS_UNREACHABLE, refused(() -> asked.zoneOf("home.example.com")).code());
+                try (DnsApi asked = new CloudflareApi(new Rest(
+                        uri,
+                        Secret.of("token"),
+                        Vendor.CLOUDFLARE,
+                        new Throttling(pauses::add),
+                        Duration.ofMillis(500)))) {
+                    assertEquals(
+                            ProblemCode.DNS_UNREACHABLE,
+                            refused(() -> asked.zoneOf("home.example.com")).code());
                 }
             });
         }
@@ -166,7 +202,8 @@ class CloudflareApiTest {
             Thread.ofVirtual().start(() -> signInPage(portal));
             URI secure = URI.create("https://127.0.0.1:" + portal.getLocalPort());
             ProviderApis apis = new ProviderApis(new Endpoints(secure, secure, secure), new Throttling(pauses::add));
-            for (DnsProvider provider : List.of(new DnsProvider.Cloudflare(), new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"))) {
+            for (DnsProvider provider : List.of(
+                    new DnsProvider.Cloudflare(), new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"))) {
                 try (DnsApi asked = apis.open(provider, Secret.of("token"))) {
                     Problem problem = refused(() -> asked.zoneOf("home.example.com"));
                     assertEquals(ProblemCode.DNS_TLS, problem.code(), problem::toString);
@@ -180,7 +217,9 @@ class CloudflareApiTest {
         while (!portal.isClosed()) {
             try (Socket socket = portal.accept()) {
                 socket.getInputStream().read();
-                socket.getOutputStream().write("HTTP/1.1 302 Found\r\nLocation: http://portal.example/\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+                socket.getOutputStream()
+                        .write("HTTP/1.1 302 Found\r\nLocation: http://portal.example/\r\n\r\n"
+                                .getBytes(StandardCharsets.US_ASCII));
                 socket.shutdownOutput();
                 socket.getInputStream().transferTo(OutputStream.nullOutputStream());
             } catch (IOException e) {
@@ -193,7 +232,8 @@ class CloudflareApiTest {
         RecordedAnswers another = cloudflare;
         try {
             cloudflare = new RecordedAnswers().on(ZONES + 1, status, body);
-            DnsApi asked = new ProviderApis(new Endpoints(null, cloudflare.uri(), cloudflare.uri()), new Throttling(pauses::add))
+            DnsApi asked = new ProviderApis(
+                            new Endpoints(null, cloudflare.uri(), cloudflare.uri()), new Throttling(pauses::add))
                     .open(new DnsProvider.Cloudflare(), Secret.of("token"));
             Problem problem = refused(() -> asked.zoneOf("home.example.com"));
             assertEquals(code, problem.code(), problem::toString);
@@ -217,8 +257,7 @@ class CloudflareApiTest {
     private static String page(String id, String name, int pages) {
         return """
                 {"result":[{"id":"%s","name":"%s","status":"active","paused":false,"type":"full"}],
-                "result_info":{"page":1,"per_page":50,"total_pages":%d,"count":1,"total_count":%d},"success":true,"errors":[],"messages":[]}"""
-                .formatted(id, name, pages, pages);
+                "result_info":{"page":1,"per_page":50,"total_pages":%d,"count":1,"total_count":%d},"success":true,"errors":[],"messages":[]}""".formatted(id, name, pages, pages);
     }
 
     private static String records() {
@@ -229,6 +268,7 @@ class CloudflareApiTest {
     }
 
     private static String error(int code, String message) {
-        return "{\"success\":false,\"errors\":[{\"code\":" + code + ",\"message\":\"" + message + "\"}],\"messages\":[],\"result\":null}";
+        return "{\"success\":false,\"errors\":[{\"code\":" + code + ",\"message\":\"" + message
+                + "\"}],\"messages\":[],\"result\":null}";
     }
 }

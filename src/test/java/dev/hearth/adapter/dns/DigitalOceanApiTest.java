@@ -20,10 +20,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Answers as DigitalOcean's API v2 gives them (its documentation, and the fixtures of libcloud and octoDNS); no lab plays it. */
+/**
+ * Answers as DigitalOcean's API v2 gives them (its documentation, and the fixtures of libcloud and octoDNS); no lab
+ * plays it.
+ */
 class DigitalOceanApiTest {
     private static final String DOMAINS = "GET /domains?per_page=200&page=";
-    private static final String RECORDS = "GET /domains/example.com/records?type=TXT&per_page=200&name=_x.home.example.com";
+    private static final String RECORDS =
+            "GET /domains/example.com/records?type=TXT&per_page=200&name=_x.home.example.com";
     private static final String NAME = "_x.home.example.com";
     private static final DnsZone ZONE = new DnsZone("example.com", "example.com");
     private final List<Duration> pauses = new ArrayList<>();
@@ -33,7 +37,8 @@ class DigitalOceanApiTest {
     @BeforeEach
     void start() throws Exception {
         ocean = new RecordedAnswers();
-        api = new ProviderApis(new Endpoints(null, ocean.uri(), ocean.uri()), new Throttling(pauses::add)).open(new DnsProvider.DigitalOcean(), Secret.of("dop_v1_0123"));
+        api = new ProviderApis(new Endpoints(null, ocean.uri(), ocean.uri()), new Throttling(pauses::add))
+                .open(new DnsProvider.DigitalOcean(), Secret.of("dop_v1_0123"));
     }
 
     @AfterEach
@@ -46,8 +51,7 @@ class DigitalOceanApiTest {
     void domainsComeInPages() throws Exception {
         ocean.on(DOMAINS + 1, 200, """
                 {"domains":[{"name":"unit.tests","ttl":1800,"zone_file":"..."},{"name":"sub.unit.tests","ttl":1800,"zone_file":"..."}],
-                "links":{"pages":{"last":"https://api.digitalocean.com/v2/domains?page=2","next":"https://api.digitalocean.com/v2/domains?page=2"}},"meta":{"total":3}}""")
-                .on(DOMAINS + 2, 200, """
+                "links":{"pages":{"last":"https://api.digitalocean.com/v2/domains?page=2","next":"https://api.digitalocean.com/v2/domains?page=2"}},"meta":{"total":3}}""").on(DOMAINS + 2, 200, """
                 {"domains":[{"name":"example.com","ttl":1800,"zone_file":"..."}],"links":{"pages":{"first":"https://api.digitalocean.com/v2/domains?page=1"}},"meta":{"total":3}}""");
         assertEquals(ZONE, api.zoneOf(NAME));
         Problem missing = refused(ProblemCode.DNS_ZONE_MISSING, () -> api.zoneOf("example.org"));
@@ -63,8 +67,11 @@ class DigitalOceanApiTest {
 
     @Test
     void aTextIsWrittenByItsNameInTheDomain() throws Exception {
-        ocean.on(RECORDS, 200, "{\"domain_records\":[],\"links\":{},\"meta\":{\"total\":0}}").on("POST /domains/example.com/records", 201,
-                "{\"domain_record\":{\"id\":1234565,\"type\":\"TXT\",\"name\":\"_x.home\",\"data\":\"one\",\"priority\":null,\"port\":null,\"ttl\":60,\"weight\":null}}");
+        ocean.on(RECORDS, 200, "{\"domain_records\":[],\"links\":{},\"meta\":{\"total\":0}}")
+                .on(
+                        "POST /domains/example.com/records",
+                        201,
+                        "{\"domain_record\":{\"id\":1234565,\"type\":\"TXT\",\"name\":\"_x.home\",\"data\":\"one\",\"priority\":null,\"port\":null,\"ttl\":60,\"weight\":null}}");
         api.addText(ZONE, NAME, "one");
         String asked = ocean.asked.getLast();
         for (String part : List.of("\"name\":\"_x.home\"", "\"data\":\"one\"", "\"ttl\":60", "\"type\":\"TXT\"")) {
@@ -90,28 +97,53 @@ class DigitalOceanApiTest {
     void refusalsAreNamed() {
         ocean.on(DOMAINS + 1, 401, "{\"id\":\"Unauthorized\",\"message\":\"Unable to authenticate you\"}");
         refused(ProblemCode.DNS_CREDENTIAL_UNKNOWN, () -> api.zoneOf(NAME));
-        ocean.on(RECORDS, 200, records()).on("POST /domains/example.com/records", 403, "{\"id\":\"Forbidden\",\"message\":\"You are not authorized to perform this operation\"}");
+        ocean.on(RECORDS, 200, records())
+                .on(
+                        "POST /domains/example.com/records",
+                        403,
+                        "{\"id\":\"Forbidden\",\"message\":\"You are not authorized to perform this operation\"}");
         Problem problem = refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, () -> add("three"));
         assertEquals("domain:create", problem.args().get("permission"));
-        assertEquals("https://cloud.digitalocean.com/account/api/tokens", problem.args().get("page"));
-        ocean.on("DELETE /domains/example.com/records/28448429", 403, "{\"id\":\"Forbidden\",\"message\":\"You are not authorized to perform this operation\"}");
-        assertEquals("domain:delete", refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, () -> {
-            api.removeText(ZONE, NAME, "one");
-            return ZONE;
-        }).args().get("permission"));
+        assertEquals(
+                "https://cloud.digitalocean.com/account/api/tokens",
+                problem.args().get("page"));
+        ocean.on(
+                "DELETE /domains/example.com/records/28448429",
+                403,
+                "{\"id\":\"Forbidden\",\"message\":\"You are not authorized to perform this operation\"}");
+        assertEquals(
+                "domain:delete",
+                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, () -> {
+                            api.removeText(ZONE, NAME, "one");
+                            return ZONE;
+                        })
+                        .args()
+                        .get("permission"));
     }
 
     @Test
     void anUnacceptableRecordIsRejectedInTheirWords() {
-        ocean.on(RECORDS, 200, records()).on("POST /domains/example.com/records", 422, "{\"id\":\"unprocessable_entity\",\"message\":\"CNAME records cannot share a name with other records\"}");
+        ocean.on(RECORDS, 200, records())
+                .on(
+                        "POST /domains/example.com/records",
+                        422,
+                        "{\"id\":\"unprocessable_entity\",\"message\":\"CNAME records cannot share a name with other records\"}");
         Problem problem = refused(ProblemCode.DNS_REJECTED, () -> add("three"));
-        assertEquals("HTTP 422 unprocessable_entity CNAME records cannot share a name with other records", problem.detail());
+        assertEquals(
+                "HTTP 422 unprocessable_entity CNAME records cannot share a name with other records", problem.detail());
     }
 
     @Test
     void theLimitEndsAtATime() {
-        ocean.on(DOMAINS + 1, 429, "{\"id\":\"too_many_requests\",\"message\":\"API Rate limit exceeded.\"}", "ratelimit-reset", Long.toString(Instant.now().getEpochSecond() + 600));
-        long seconds = Long.parseLong(refused(ProblemCode.DNS_THROTTLED, () -> api.zoneOf(NAME)).args().get("seconds"));
+        ocean.on(
+                DOMAINS + 1,
+                429,
+                "{\"id\":\"too_many_requests\",\"message\":\"API Rate limit exceeded.\"}",
+                "ratelimit-reset",
+                Long.toString(Instant.now().getEpochSecond() + 600));
+        long seconds = Long.parseLong(refused(ProblemCode.DNS_THROTTLED, () -> api.zoneOf(NAME))
+                .args()
+                .get("seconds"));
         assertTrue(seconds > 500 && seconds <= 600, () -> seconds + " s");
     }
 

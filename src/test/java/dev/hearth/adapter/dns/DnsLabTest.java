@@ -37,8 +37,9 @@ import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Update;
 
 /**
- * A played internet: BIND behind interfaces that check signatures and tokens. Told where by the system property {@code lab.world}, a
- * folder with accounts.json, tsig.json and truststore.p12; some tests switch its faults on and off. DigitalOcean is not in it.
+ * A played internet: BIND behind interfaces that check signatures and tokens. Told where by the system property
+ * {@code lab.world}, a folder with accounts.json, tsig.json and truststore.p12; some tests switch its faults on and
+ * off. DigitalOcean is not in it.
  */
 @Tag("desk")
 class DnsLabTest {
@@ -54,7 +55,8 @@ class DnsLabTest {
     @BeforeAll
     static void trustTheWorld() {
         if (System.getProperty("javax.net.ssl.trustStore") == null) {
-            System.setProperty("javax.net.ssl.trustStore", WORLD.resolve("truststore.p12").toString());
+            System.setProperty(
+                    "javax.net.ssl.trustStore", WORLD.resolve("truststore.p12").toString());
             System.setProperty("javax.net.ssl.trustStorePassword", "changeit");
         }
     }
@@ -68,7 +70,11 @@ class DnsLabTest {
             String domain = account.provider().id() + "." + DOMAIN;
             Rehearsed rehearsed = rehearse(account, domain);
             assertEquals("home.example.com", rehearsed.zone().name());
-            assertEquals(List.of("ns1.lab.example"), rehearsed.sights().stream().map(sight -> sight.server().name()).toList());
+            assertEquals(
+                    List.of("ns1.lab.example"),
+                    rehearsed.sights().stream()
+                            .map(sight -> sight.server().name())
+                            .toList());
             assertNull(rehearsed.split());
             try (DnsApi api = apis.open(account.provider(), account.secret())) {
                 assertEquals(List.of(), api.texts(rehearsed.zone(), "_hearth-rehearsal." + domain));
@@ -81,8 +87,18 @@ class DnsLabTest {
     void aZoneByItsIdNeedsNoListOfZones() throws Exception {
         JsonNode user = user("least");
         for (String id : List.of("Z0HEARTHHOME00000001", "/hostedzone/Z0HEARTHHOME00000001")) {
-            DnsProvider provider = new DnsProvider.Route53(user.path("access_key_id").asText(), id, "eu-central-1");
-            assertEquals("Z0HEARTHHOME00000001", rehearse(new Account(provider, Secret.of(user.path("secret_access_key").asText())), DOMAIN).zone().id());
+            DnsProvider provider =
+                    new DnsProvider.Route53(user.path("access_key_id").asText(), id, "eu-central-1");
+            assertEquals(
+                    "Z0HEARTHHOME00000001",
+                    rehearse(
+                                    new Account(
+                                            provider,
+                                            Secret.of(user.path("secret_access_key")
+                                                    .asText())),
+                                    DOMAIN)
+                            .zone()
+                            .id());
         }
     }
 
@@ -108,36 +124,83 @@ class DnsLabTest {
     @Test
     void route53SaysWhatIsWrongWithAKey() {
         Account good = route53("good");
-        assertEquals("route53:ChangeResourceRecordSets (arn:aws:route53:::hostedzone/Z0HEARTHHOME00000001)",
-                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("read-only"), DOMAIN).args().get("permission"));
-        assertEquals("route53:ListHostedZonesByName",
-                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("no-permission"), DOMAIN).args().get("permission"));
-        refused(ProblemCode.DNS_SECRET_WRONG, new Account(good.provider(), Secret.of("8xR0x3k32FgY2pPbfsjRx1HXBUqNjf39/uRIppEk")), DOMAIN);
+        assertEquals(
+                "route53:ChangeResourceRecordSets (arn:aws:route53:::hostedzone/Z0HEARTHHOME00000001)",
+                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("read-only"), DOMAIN)
+                        .args()
+                        .get("permission"));
+        assertEquals(
+                "route53:ListHostedZonesByName",
+                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("no-permission"), DOMAIN)
+                        .args()
+                        .get("permission"));
+        refused(
+                ProblemCode.DNS_SECRET_WRONG,
+                new Account(good.provider(), Secret.of("8xR0x3k32FgY2pPbfsjRx1HXBUqNjf39/uRIppEk")),
+                DOMAIN);
         JsonNode unknown = accounts.path("route53").path("unknown");
-        Problem problem = refused(ProblemCode.DNS_CREDENTIAL_UNKNOWN, new Account(
-                new DnsProvider.Route53(unknown.path("access_key_id").asText(), null, "us-east-1"), Secret.of(unknown.path("secret_access_key").asText())), DOMAIN);
+        Problem problem = refused(
+                ProblemCode.DNS_CREDENTIAL_UNKNOWN,
+                new Account(
+                        new DnsProvider.Route53(unknown.path("access_key_id").asText(), null, "us-east-1"),
+                        Secret.of(unknown.path("secret_access_key").asText())),
+                DOMAIN);
         assertEquals(unknown.path("access_key_id").asText(), problem.args().get("credential"));
-        assertEquals("example.com, home.example.com, lab.example", refused(ProblemCode.DNS_ZONE_MISSING, good, "home.example.org").args().get("zones"));
+        assertEquals(
+                "example.com, home.example.com, lab.example",
+                refused(ProblemCode.DNS_ZONE_MISSING, good, "home.example.org")
+                        .args()
+                        .get("zones"));
     }
 
     @Test
     void cloudflareSaysWhatIsWrongWithAToken() {
-        assertEquals("DNS:Edit", refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, cloudflare("read-only"), DOMAIN).args().get("permission"));
-        assertEquals("lab.example", refused(ProblemCode.DNS_ZONE_MISSING, cloudflare("other-zone"), DOMAIN).args().get("zones"));
-        Secret unknown = Secret.of(accounts.path("cloudflare").path("unknown").path("token").asText());
+        assertEquals(
+                "DNS:Edit",
+                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, cloudflare("read-only"), DOMAIN)
+                        .args()
+                        .get("permission"));
+        assertEquals(
+                "lab.example",
+                refused(ProblemCode.DNS_ZONE_MISSING, cloudflare("other-zone"), DOMAIN)
+                        .args()
+                        .get("zones"));
+        Secret unknown = Secret.of(
+                accounts.path("cloudflare").path("unknown").path("token").asText());
         refused(ProblemCode.DNS_CREDENTIAL_UNKNOWN, new Account(new DnsProvider.Cloudflare(), unknown), DOMAIN);
-        refused(ProblemCode.DNS_CREDENTIAL_SHAPE, new Account(new DnsProvider.Cloudflare(), Secret.of("short")), DOMAIN);
+        refused(
+                ProblemCode.DNS_CREDENTIAL_SHAPE,
+                new Account(new DnsProvider.Cloudflare(), Secret.of("short")),
+                DOMAIN);
     }
 
     @Test
     void aPrimarySaysWhatIsWrongWithAKey() {
         Account good = rfc2136("key");
         refused(ProblemCode.DNS_TSIG_REFUSED, rfc2136("stranger"), DOMAIN);
-        refused(ProblemCode.DNS_TSIG_SECRET_WRONG, new Account(good.provider(), Secret.of("AAAAQ/seunfeLI6W/v/5O94SQnZ3JWQb36o3pujlQZc=")), DOMAIN);
-        refused(ProblemCode.DNS_TSIG_KEY_UNKNOWN, new Account(new DnsProvider.Rfc2136("192.168.5.1", 53, "nobody.", TsigAlgorithm.HMAC_SHA256), good.secret()), DOMAIN);
-        refused(ProblemCode.DNS_TSIG_KEY_UNKNOWN, new Account(new DnsProvider.Rfc2136("192.168.5.1", 53, "hearth.", TsigAlgorithm.HMAC_SHA512), good.secret()), DOMAIN);
+        refused(
+                ProblemCode.DNS_TSIG_SECRET_WRONG,
+                new Account(good.provider(), Secret.of("AAAAQ/seunfeLI6W/v/5O94SQnZ3JWQb36o3pujlQZc=")),
+                DOMAIN);
+        refused(
+                ProblemCode.DNS_TSIG_KEY_UNKNOWN,
+                new Account(
+                        new DnsProvider.Rfc2136("192.168.5.1", 53, "nobody.", TsigAlgorithm.HMAC_SHA256),
+                        good.secret()),
+                DOMAIN);
+        refused(
+                ProblemCode.DNS_TSIG_KEY_UNKNOWN,
+                new Account(
+                        new DnsProvider.Rfc2136("192.168.5.1", 53, "hearth.", TsigAlgorithm.HMAC_SHA512),
+                        good.secret()),
+                DOMAIN);
         refused(ProblemCode.DNS_ZONE_MISSING, good, "home.example.invalid");
-        refused(ProblemCode.DNS_UNREACHABLE, new Account(new DnsProvider.Rfc2136("192.168.5.1", 5354, "hearth.", TsigAlgorithm.HMAC_SHA256), good.secret()), DOMAIN);
+        refused(
+                ProblemCode.DNS_UNREACHABLE,
+                new Account(
+                        new DnsProvider.Rfc2136("192.168.5.1", 5354, "hearth.", TsigAlgorithm.HMAC_SHA256),
+                        good.secret()),
+                DOMAIN);
     }
 
     @Test
@@ -145,7 +208,8 @@ class DnsLabTest {
         NameServer only = servers.authoritative("home.example.com").getFirst();
         assertEquals("ns1.lab.example 192.168.5.1", only.name() + " " + only.address());
         assertEquals(List.of(), servers.texts(only, "_nothing.home.example.com"));
-        ProblemException missing = assertThrows(ProblemException.class, () -> servers.authoritative("nowhere.home.example.com"));
+        ProblemException missing =
+                assertThrows(ProblemException.class, () -> servers.authoritative("nowhere.home.example.com"));
         assertEquals(ProblemCode.DNS_NOT_DELEGATED, missing.problem().code());
         assertEquals("home.example.com", missing.problem().args().get("found"));
     }
@@ -157,7 +221,11 @@ class DnsLabTest {
         update(update -> update.add(new CAARecord(parent, DClass.IN, 30, 0, "issue", "pki.example; policy=ev")));
         try {
             assertEquals(List.of("issue \"pki.example; policy=ev\""), servers.authorities("*." + DOMAIN));
-            assertEquals("issue \"pki.example; policy=ev\"", refused(ProblemCode.DNS_CAA_FORBIDS, rfc2136("key"), DOMAIN).args().get("found"));
+            assertEquals(
+                    "issue \"pki.example; policy=ev\"",
+                    refused(ProblemCode.DNS_CAA_FORBIDS, rfc2136("key"), DOMAIN)
+                            .args()
+                            .get("found"));
         } finally {
             update(update -> update.delete(parent, org.xbill.DNS.Type.CAA));
         }
@@ -167,7 +235,8 @@ class DnsLabTest {
     void aSlowProviderIsWaitedFor() throws Exception {
         with("dns-slow", () -> {
             for (Account account : List.of(route53("good"), cloudflare("good"))) {
-                Rehearsed rehearsed = rehearse(account, "slow-" + account.provider().id() + "." + DOMAIN);
+                Rehearsed rehearsed =
+                        rehearse(account, "slow-" + account.provider().id() + "." + DOMAIN);
                 Duration after = rehearsed.sights().getFirst().after();
                 assertTrue(after != null && after.toSeconds() >= 10, rehearsed::evidence);
                 System.out.println(account.provider().id() + " slow " + rehearsed.evidence());
@@ -181,9 +250,17 @@ class DnsLabTest {
             for (Account account : List.of(route53("good"), cloudflare("good"))) {
                 String domain = "cancelled-" + account.provider().id() + "." + DOMAIN;
                 DnsRehearsal rehearsal = new DnsRehearsal(apis, servers, InstantSource.system(), Thread::sleep);
-                assertThrows(InterruptedException.class, () -> rehearsal.rehearse(
-                        new Rehearsal(account.provider(), account.secret(), domain, null, Duration.ofSeconds(40), Duration.ofMillis(200)),
-                        (sights, after) -> Thread.currentThread().interrupt()));
+                assertThrows(
+                        InterruptedException.class,
+                        () -> rehearsal.rehearse(
+                                new Rehearsal(
+                                        account.provider(),
+                                        account.secret(),
+                                        domain,
+                                        null,
+                                        Duration.ofSeconds(40),
+                                        Duration.ofMillis(200)),
+                                (sights, after) -> Thread.currentThread().interrupt()));
                 try (DnsApi api = apis.open(account.provider(), account.secret())) {
                     assertEquals(List.of(), api.texts(api.zoneOf(domain), "_hearth-rehearsal." + domain));
                 }
@@ -195,7 +272,9 @@ class DnsLabTest {
     void everySecondCallThrottledIsNoReasonToFail() throws Exception {
         with("dns-throttle", () -> {
             for (Account account : List.of(route53("good"), cloudflare("good"))) {
-                System.out.println(account.provider().id() + " throttled " + rehearse(account, "throttled-" + account.provider().id() + "." + DOMAIN).evidence());
+                System.out.println(account.provider().id() + " throttled "
+                        + rehearse(account, "throttled-" + account.provider().id() + "." + DOMAIN)
+                                .evidence());
             }
         });
     }
@@ -216,12 +295,21 @@ class DnsLabTest {
     }
 
     private Rehearsed rehearse(Account account, String domain) throws ProblemException, InterruptedException {
-        return new DnsRehearsal(apis, servers, InstantSource.system(), Thread::sleep).rehearse(
-                new Rehearsal(account.provider(), account.secret(), domain, "letsencrypt.org", Duration.ofSeconds(40), Duration.ofMillis(200)), (sights, after) -> {});
+        return new DnsRehearsal(apis, servers, InstantSource.system(), Thread::sleep)
+                .rehearse(
+                        new Rehearsal(
+                                account.provider(),
+                                account.secret(),
+                                domain,
+                                "letsencrypt.org",
+                                Duration.ofSeconds(40),
+                                Duration.ofMillis(200)),
+                        (sights, after) -> {});
     }
 
     private Problem refused(ProblemCode code, Account account, String domain) {
-        Problem problem = assertThrows(ProblemException.class, () -> rehearse(account, domain)).problem();
+        Problem problem = assertThrows(ProblemException.class, () -> rehearse(account, domain))
+                .problem();
         assertEquals(code, problem.code(), problem::toString);
         return problem;
     }
@@ -232,17 +320,31 @@ class DnsLabTest {
 
     private Account route53(String role) {
         JsonNode user = user(role);
-        return new Account(new DnsProvider.Route53(user.path("access_key_id").asText(), null, "us-east-1"), Secret.of(user.path("secret_access_key").asText()));
+        return new Account(
+                new DnsProvider.Route53(user.path("access_key_id").asText(), null, "us-east-1"),
+                Secret.of(user.path("secret_access_key").asText()));
     }
 
     private Account cloudflare(String role) {
-        return new Account(new DnsProvider.Cloudflare(), Secret.of(role(accounts.path("cloudflare").path("tokens"), role).path("token").asText()));
+        return new Account(
+                new DnsProvider.Cloudflare(),
+                Secret.of(role(accounts.path("cloudflare").path("tokens"), role)
+                        .path("token")
+                        .asText()));
     }
 
     private Account rfc2136(String key) {
         TsigAlgorithm algorithm = Arrays.stream(TsigAlgorithm.values())
-                .filter(each -> each.dnsName().equals(tsig.path(key).path("algorithm").asText())).findFirst().orElseThrow();
-        return new Account(new DnsProvider.Rfc2136(tsig.path("server").asText(), 53, tsig.path(key).path("name").asText(), algorithm),
+                .filter(each ->
+                        each.dnsName().equals(tsig.path(key).path("algorithm").asText()))
+                .findFirst()
+                .orElseThrow();
+        return new Account(
+                new DnsProvider.Rfc2136(
+                        tsig.path("server").asText(),
+                        53,
+                        tsig.path(key).path("name").asText(),
+                        algorithm),
                 Secret.of(tsig.path(key).path("secret").asText()));
     }
 
@@ -263,7 +365,10 @@ class DnsLabTest {
         Update update = new Update(Name.fromString("home.example.com."));
         changes.to(update);
         SimpleResolver resolver = new SimpleResolver(tsig.path("server").asText());
-        resolver.setTSIGKey(new TSIG(TSIG.HMAC_SHA256, tsig.path("key").path("name").asText(), tsig.path("key").path("secret").asText()));
+        resolver.setTSIGKey(new TSIG(
+                TSIG.HMAC_SHA256,
+                tsig.path("key").path("name").asText(),
+                tsig.path("key").path("secret").asText()));
         assertEquals(0, resolver.send(update).getRcode());
     }
 

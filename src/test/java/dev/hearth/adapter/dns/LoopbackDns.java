@@ -35,8 +35,8 @@ import org.xbill.DNS.TSIGRecord;
 import org.xbill.DNS.Type;
 
 /**
- * A small authoritative name server on loopback, by UDP and TCP: zones with delegations, updates signed with TSIG. Addresses beside
- * 127.0.0.1 (all of 127/8 is there on Linux) let several servers share a port, as name servers do.
+ * A small authoritative name server on loopback, by UDP and TCP: zones with delegations, updates signed with TSIG.
+ * Addresses beside 127.0.0.1 (all of 127/8 is there on Linux) let several servers share a port, as name servers do.
  */
 final class LoopbackDns implements AutoCloseable {
     final List<String> asked = Collections.synchronizedList(new ArrayList<>());
@@ -51,6 +51,7 @@ final class LoopbackDns implements AutoCloseable {
     volatile boolean withoutAuthority;
     /** UDP answers are cut. */
     volatile boolean truncating;
+
     volatile int rcode = Rcode.NOERROR;
 
     LoopbackDns(String address, int port) throws IOException {
@@ -72,7 +73,8 @@ final class LoopbackDns implements AutoCloseable {
     /** @param records in the form of master files, names absolute: {@code ns1.example.com. 60 IN A 127.0.0.1} */
     void zone(String zone, String... records) throws IOException {
         List<Record> all = Collections.synchronizedList(new ArrayList<>());
-        all.add(record(zone + " 60 IN SOA ns1." + (zone.equals(".") ? "" : zone) + " hostmaster.example. 1 3600 600 86400 30"));
+        all.add(record(zone + " 60 IN SOA ns1." + (zone.equals(".") ? "" : zone)
+                + " hostmaster.example. 1 3600 600 86400 30"));
         for (String record : records) {
             all.add(record(record));
         }
@@ -81,13 +83,25 @@ final class LoopbackDns implements AutoCloseable {
 
     private static Record record(String line) throws IOException {
         String[] parts = line.split(" ", 5);
-        return Record.fromString(Name.fromString(parts[0]), Type.value(parts[3]), DClass.IN, Long.parseLong(parts[1]), parts[4], Name.root);
+        return Record.fromString(
+                Name.fromString(parts[0]),
+                Type.value(parts[3]),
+                DClass.IN,
+                Long.parseLong(parts[1]),
+                parts[4],
+                Name.root);
     }
 
     /** @param offset of this server's clock */
     void key(String name, Name algorithm, byte[] secret, Duration offset) throws IOException {
         Name key = Name.fromString(name);
-        keys.put(key, new TSIG(algorithm, key, new SecretKeySpec(secret, "HmacSHA256"), Clock.offset(Clock.systemUTC(), offset)));
+        keys.put(
+                key,
+                new TSIG(
+                        algorithm,
+                        key,
+                        new SecretKeySpec(secret, "HmacSHA256"),
+                        Clock.offset(Clock.systemUTC(), offset)));
     }
 
     private void listen() {
@@ -127,7 +141,8 @@ final class LoopbackDns implements AutoCloseable {
     private byte[] answer(byte[] wire, boolean cut) throws IOException {
         Message query = new Message(wire);
         Name name = query.getQuestion().getName();
-        asked.add(Opcode.string(query.getHeader().getOpcode()) + " " + name + " " + Type.string(query.getQuestion().getType())
+        asked.add(Opcode.string(query.getHeader().getOpcode()) + " " + name + " "
+                + Type.string(query.getQuestion().getType())
                 + (query.getHeader().getFlag(Flags.RD) ? " RD" : ""));
         if (silent.test(asked.getLast())) {
             return new byte[0];
@@ -138,19 +153,36 @@ final class LoopbackDns implements AutoCloseable {
         reply.addRecord(query.getQuestion(), Section.QUESTION);
         TSIGRecord signature = query.getTSIG();
         TSIG key = signature == null ? null : keys.get(signature.getName());
-        int error = signature == null ? Rcode.NOERROR : key == null || !algorithm(key, signature) ? Rcode.BADKEY : key.verify(query, wire, null);
+        int error = signature == null
+                ? Rcode.NOERROR
+                : key == null || !algorithm(key, signature) ? Rcode.BADKEY : key.verify(query, wire, null);
         if (error != Rcode.NOERROR) {
             reply.getHeader().setRcode(Rcode.NOTAUTH);
             if (error == Rcode.BADTIME) {
                 reply.setTSIG(key, error, signature);
             } else {
-                reply.addRecord(new TSIGRecord(signature.getName(), DClass.ANY, 0, signature.getAlgorithm(), Instant.now(), TSIG.FUDGE, new byte[0],
-                        query.getHeader().getID(), error, new byte[0]), Section.ADDITIONAL);
+                reply.addRecord(
+                        new TSIGRecord(
+                                signature.getName(),
+                                DClass.ANY,
+                                0,
+                                signature.getAlgorithm(),
+                                Instant.now(),
+                                TSIG.FUDGE,
+                                new byte[0],
+                                query.getHeader().getID(),
+                                error,
+                                new byte[0]),
+                        Section.ADDITIONAL);
             }
             return reply.toWire(65535);
         }
         if (query.getHeader().getOpcode() == Opcode.UPDATE) {
-            reply.getHeader().setRcode(signature != null && mayUpdate.contains(signature.getName()) ? update(query) : Rcode.REFUSED);
+            reply.getHeader()
+                    .setRcode(
+                            signature != null && mayUpdate.contains(signature.getName())
+                                    ? update(query)
+                                    : Rcode.REFUSED);
         } else {
             respond(name, query.getQuestion().getType(), reply);
         }
@@ -171,14 +203,20 @@ final class LoopbackDns implements AutoCloseable {
 
     private void respond(Name name, int type, Message reply) {
         reply.getHeader().setRcode(rcode);
-        Name zone = zones.keySet().stream().filter(name::subdomain).reduce((one, other) -> other.labels() > one.labels() ? other : one).orElse(null);
+        Name zone = zones.keySet().stream()
+                .filter(name::subdomain)
+                .reduce((one, other) -> other.labels() > one.labels() ? other : one)
+                .orElse(null);
         if (zone == null) {
             reply.getHeader().setRcode(Rcode.REFUSED);
             return;
         }
         List<Record> records = List.copyOf(zones.get(zone));
         List<Record> delegation = records.stream()
-                .filter(record -> record.getType() == Type.NS && !record.getName().equals(zone) && name.subdomain(record.getName())).toList();
+                .filter(record -> record.getType() == Type.NS
+                        && !record.getName().equals(zone)
+                        && name.subdomain(record.getName()))
+                .toList();
         if (!delegation.isEmpty()) {
             delegation.forEach(record -> reply.addRecord(record, Section.AUTHORITY));
             addresses(delegation, reply);
@@ -187,12 +225,17 @@ final class LoopbackDns implements AutoCloseable {
         if (!withoutAuthority) {
             reply.getHeader().setFlag(Flags.AA);
         }
-        records.stream().filter(record -> record.getName().equals(name) && (record.getType() == type || record.getType() == Type.CNAME))
+        records.stream()
+                .filter(record ->
+                        record.getName().equals(name) && (record.getType() == type || record.getType() == Type.CNAME))
                 .forEach(record -> reply.addRecord(record, Section.ANSWER));
         addresses(reply.getSection(Section.ANSWER), reply);
         if (reply.getSection(Section.ANSWER).isEmpty()) {
-            records.stream().filter(SOARecord.class::isInstance).forEach(soa -> reply.addRecord(soa, Section.AUTHORITY));
-            if (rcode == Rcode.NOERROR && records.stream().noneMatch(record -> record.getName().subdomain(name))) {
+            records.stream()
+                    .filter(SOARecord.class::isInstance)
+                    .forEach(soa -> reply.addRecord(soa, Section.AUTHORITY));
+            if (rcode == Rcode.NOERROR
+                    && records.stream().noneMatch(record -> record.getName().subdomain(name))) {
                 reply.getHeader().setRcode(Rcode.NXDOMAIN);
             }
         }
@@ -201,7 +244,8 @@ final class LoopbackDns implements AutoCloseable {
     /** Of name servers, as far as any zone here has them. */
     private void addresses(List<Record> records, Message reply) {
         for (Record server : records) {
-            zones.values().stream().flatMap(zone -> List.copyOf(zone).stream())
+            zones.values().stream()
+                    .flatMap(zone -> List.copyOf(zone).stream())
                     .filter(glue -> glue.getType() == Type.A && glue.getName().equals(server.getAdditionalName()))
                     .filter(glue -> !reply.findRecord(glue, Section.ADDITIONAL))
                     .forEach(glue -> reply.addRecord(glue, Section.ADDITIONAL));
@@ -214,7 +258,8 @@ final class LoopbackDns implements AutoCloseable {
             return Rcode.NOTAUTH;
         }
         for (Record change : update.getSection(Section.UPDATE)) {
-            records.removeIf(record -> record.getName().equals(change.getName()) && record.getType() == change.getType()
+            records.removeIf(record -> record.getName().equals(change.getName())
+                    && record.getType() == change.getType()
                     && record.rdataToString().equals(change.rdataToString()));
             if (change.getDClass() == DClass.IN) {
                 records.add(change);

@@ -17,9 +17,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.xbill.DNS.Name;
 import org.xbill.DNS.TSIG;
 
-/** The real adapters against name servers on loopback: one is the root and the home's resolver, the other has the domain. */
+/**
+ * The real adapters against name servers on loopback: one is the root and the home's resolver, the other has the
+ * domain.
+ */
 class LoopbackDnsContractTest extends DnsContract {
-    private static final byte[] KEY = "0123456789abcdef0123456789abcdef".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+    private static final byte[] KEY =
+            "0123456789abcdef0123456789abcdef".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
     private LoopbackDns domain;
     private LoopbackDns root;
     private DesktopNameServers servers;
@@ -27,7 +31,10 @@ class LoopbackDnsContractTest extends DnsContract {
     @BeforeEach
     void start() throws Exception {
         domain = new LoopbackDns("127.0.0.1", 0);
-        domain.zone("example.com.", "example.com. 60 IN NS ns1.example.com.", "ns1.example.com. 60 IN A 127.0.0.1",
+        domain.zone(
+                "example.com.",
+                "example.com. 60 IN NS ns1.example.com.",
+                "ns1.example.com. 60 IN A 127.0.0.1",
                 "home.example.com. 60 IN NS ns1.example.com.");
         domain.zone("com.");
         domain.zone("home.example.com.", "home.example.com. 60 IN NS ns1.example.com.");
@@ -35,7 +42,9 @@ class LoopbackDnsContractTest extends DnsContract {
         domain.mayUpdate.add(Name.fromString("hearth."));
         root = new LoopbackDns("127.0.0.2", domain.port());
         root.zone(".", "com. 60 IN NS ns1.example.com.", "ns1.example.com. 60 IN A 127.0.0.1");
-        servers = new DesktopNameServers(new Surroundings(domain.port(), List.of("127.0.0.2"), "127.0.0.1", () -> List.of(domain.address())), Duration.ofSeconds(2));
+        servers = new DesktopNameServers(
+                new Surroundings(domain.port(), List.of("127.0.0.2"), "127.0.0.1", () -> List.of(domain.address())),
+                Duration.ofSeconds(2));
     }
 
     @AfterEach

@@ -17,10 +17,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 
-/** A provider's interface on loopback that gives answers as they were recorded; the last one for a request is given again. */
+/**
+ * A provider's interface on loopback that gives answers as they were recorded; the last one for a request is given
+ * again.
+ */
 final class RecordedAnswers implements AutoCloseable {
     /** {@code POST /zones/1/dns_records {"type":...}}. */
     final List<String> asked = Collections.synchronizedList(new ArrayList<>());
+
     final List<String> authorizations = Collections.synchronizedList(new ArrayList<>());
 
     private record Answer(int status, Map<String, String> headers, String body) {}
@@ -53,7 +57,9 @@ final class RecordedAnswers implements AutoCloseable {
         authorizations.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
         Deque<Answer> given = answers.get(request);
         try (exchange) {
-            Answer answer = given == null ? new Answer(404, Map.of(), "not recorded: " + request) : given.size() > 1 ? given.removeFirst() : given.getFirst();
+            Answer answer = given == null
+                    ? new Answer(404, Map.of(), "not recorded: " + request)
+                    : given.size() > 1 ? given.removeFirst() : given.getFirst();
             answer.headers().forEach(exchange.getResponseHeaders()::set);
             byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(answer.status(), bytes.length == 0 ? -1 : bytes.length);

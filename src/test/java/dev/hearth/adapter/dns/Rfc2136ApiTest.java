@@ -25,7 +25,8 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.TSIG;
 
 class Rfc2136ApiTest {
-    private static final byte[] KEY = "0123456789abcdef0123456789abcdef".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
+    private static final byte[] KEY =
+            "0123456789abcdef0123456789abcdef".getBytes(java.nio.charset.StandardCharsets.US_ASCII);
     private static final Secret SECRET = Secret.of(Base64.getEncoder().encodeToString(KEY));
     private static final DnsZone ZONE = new DnsZone("home.example.com", "home.example.com");
     private LoopbackDns primary;
@@ -67,7 +68,10 @@ class Rfc2136ApiTest {
     @Test
     void aKeyIsRefusedForEachReasonByItsName() {
         refused(ProblemCode.DNS_TSIG_KEY_UNKNOWN, () -> api("nobody.", SECRET).zoneOf("home.example.com"));
-        refused(ProblemCode.DNS_TSIG_SECRET_WRONG, () -> api("hearth.", Secret.of("AAAA" + SECRET.revealText().substring(4))).zoneOf("home.example.com"));
+        refused(
+                ProblemCode.DNS_TSIG_SECRET_WRONG,
+                () -> api("hearth.", Secret.of("AAAA" + SECRET.revealText().substring(4)))
+                        .zoneOf("home.example.com"));
         primary.mayUpdate.clear();
         Problem problem = refused(ProblemCode.DNS_TSIG_REFUSED, () -> add("hearth."));
         assertEquals("hearth.", problem.args().get("key"));
@@ -77,14 +81,19 @@ class Rfc2136ApiTest {
 
     @Test
     void aClockThatIsOffIsToldWithBothTimes() {
-        Problem problem = refused(ProblemCode.DNS_CLOCK, () -> api("late.", SECRET).zoneOf("home.example.com"));
-        Duration apart = Duration.between(Instant.parse(problem.args().get("found")), Instant.parse(problem.args().get("required")));
+        Problem problem =
+                refused(ProblemCode.DNS_CLOCK, () -> api("late.", SECRET).zoneOf("home.example.com"));
+        Duration apart = Duration.between(
+                Instant.parse(problem.args().get("found")),
+                Instant.parse(problem.args().get("required")));
         assertTrue(apart.minusHours(1).abs().compareTo(Duration.ofMinutes(1)) < 0, () -> apart.toString());
     }
 
     @Test
     void aSecretThatIsNotBase64IsRefusedBeforeAnythingIsSent() {
-        refused(ProblemCode.DNS_TSIG_SHAPE, () -> api("hearth.", Secret.of("not base64!")).zoneOf("home.example.com"));
+        refused(
+                ProblemCode.DNS_TSIG_SHAPE,
+                () -> api("hearth.", Secret.of("not base64!")).zoneOf("home.example.com"));
         refused(ProblemCode.DNS_TSIG_SHAPE, () -> api("hearth.", Secret.of("")).zoneOf("home.example.com"));
         assertEquals(List.of(), primary.asked);
     }
@@ -92,7 +101,9 @@ class Rfc2136ApiTest {
     @Test
     void aServerThatIsNotThereIsUnreachable() {
         DnsProvider nowhere = new DnsProvider.Rfc2136("no-such-host.invalid", 53, "hearth.", TsigAlgorithm.HMAC_SHA256);
-        Problem problem = refused(ProblemCode.DNS_UNREACHABLE, () -> new ProviderApis().open(nowhere, SECRET).zoneOf("home.example.com"));
+        Problem problem = refused(
+                ProblemCode.DNS_UNREACHABLE,
+                () -> new ProviderApis().open(nowhere, SECRET).zoneOf("home.example.com"));
         assertEquals(Retry.SOON, problem.retry());
         assertEquals("no-such-host.invalid", problem.args().get("server"));
     }
@@ -111,7 +122,8 @@ class Rfc2136ApiTest {
     }
 
     private DnsApi api(String key, Secret secret) throws ProblemException {
-        return new ProviderApis().open(new DnsProvider.Rfc2136("127.0.0.1", primary.port(), key, TsigAlgorithm.HMAC_SHA256), secret);
+        return new ProviderApis()
+                .open(new DnsProvider.Rfc2136("127.0.0.1", primary.port(), key, TsigAlgorithm.HMAC_SHA256), secret);
     }
 
     private interface Call {

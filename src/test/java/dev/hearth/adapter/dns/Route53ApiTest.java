@@ -22,10 +22,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Answers in the form of the Route 53 API reference; refusals in AWS's words as users of cert-manager and lego report them. */
+/**
+ * Answers in the form of the Route 53 API reference; refusals in AWS's words as users of cert-manager and lego report
+ * them.
+ */
 class Route53ApiTest {
     private static final String BY_NAME = "GET /2013-04-01/hostedzonesbyname";
-    private static final String RECORDS = "GET /2013-04-01/hostedzone/Z111/rrset?name=_x.home.example.com.&type=TXT&maxitems=1";
+    private static final String RECORDS =
+            "GET /2013-04-01/hostedzone/Z111/rrset?name=_x.home.example.com.&type=TXT&maxitems=1";
     private static final String CHANGE = "POST /2013-04-01/hostedzone/Z111/rrset/";
     private static final String NAME = "_x.home.example.com";
     private static final DnsZone ZONE = new DnsZone("Z111", "home.example.com");
@@ -48,22 +52,41 @@ class Route53ApiTest {
 
     @Test
     void privateZonesDoNotCountAndPagesAreTurned() throws Exception {
-        aws.on(BY_NAME, 200, xml("ListHostedZonesByNameResponse", zones("/hostedzone/Z000", "example.com.", false) + "<IsTruncated>true</IsTruncated>"
-                + "<NextDNSName>home.example.com.</NextDNSName><NextHostedZoneId>ZPRIVATE</NextHostedZoneId><MaxItems>1</MaxItems>"));
-        aws.on(BY_NAME + "?dnsname=home.example.com.&hostedzoneid=ZPRIVATE", 200, xml("ListHostedZonesByNameResponse",
-                "<HostedZones>" + zone("/hostedzone/ZPRIVATE", "home.example.com.", true) + zone("/hostedzone/Z111", "home.example.com.", false)
-                        + zone("/hostedzone/ZSECRET", "example.org.", true) + "</HostedZones><IsTruncated>false</IsTruncated><MaxItems>100</MaxItems>"));
+        aws.on(
+                BY_NAME,
+                200,
+                xml(
+                        "ListHostedZonesByNameResponse",
+                        zones("/hostedzone/Z000", "example.com.", false) + "<IsTruncated>true</IsTruncated>"
+                                + "<NextDNSName>home.example.com.</NextDNSName><NextHostedZoneId>ZPRIVATE</NextHostedZoneId><MaxItems>1</MaxItems>"));
+        aws.on(
+                BY_NAME + "?dnsname=home.example.com.&hostedzoneid=ZPRIVATE",
+                200,
+                xml(
+                        "ListHostedZonesByNameResponse",
+                        "<HostedZones>" + zone("/hostedzone/ZPRIVATE", "home.example.com.", true)
+                                + zone("/hostedzone/Z111", "home.example.com.", false)
+                                + zone("/hostedzone/ZSECRET", "example.org.", true)
+                                + "</HostedZones><IsTruncated>false</IsTruncated><MaxItems>100</MaxItems>"));
         assertEquals(ZONE, api.zoneOf(NAME));
         assertEquals(new DnsZone("Z000", "example.com"), api.zoneOf("nothome.example.com"));
-        assertEquals("example.com, home.example.com", refused(ProblemCode.DNS_ZONE_MISSING, () -> api.zoneOf("example.org")).args().get("zones"));
+        assertEquals(
+                "example.com, home.example.com",
+                refused(ProblemCode.DNS_ZONE_MISSING, () -> api.zoneOf("example.org"))
+                        .args()
+                        .get("zones"));
     }
 
     @Test
     void aZoneByItsIdIsNamedByItsFirstRecords() throws Exception {
-        aws.on("GET /2013-04-01/hostedzone/Z111/rrset?maxitems=1", 200, xml("ListResourceRecordSetsResponse",
-                "<ResourceRecordSets><ResourceRecordSet><Name>home.example.com.</Name><Type>NS</Type><TTL>172800</TTL><ResourceRecords>"
-                        + "<ResourceRecord><Value>ns-2048.awsdns-64.com.</Value></ResourceRecord></ResourceRecords></ResourceRecordSet></ResourceRecordSets>"
-                        + "<IsTruncated>false</IsTruncated><MaxItems>1</MaxItems>"));
+        aws.on(
+                "GET /2013-04-01/hostedzone/Z111/rrset?maxitems=1",
+                200,
+                xml(
+                        "ListResourceRecordSetsResponse",
+                        "<ResourceRecordSets><ResourceRecordSet><Name>home.example.com.</Name><Type>NS</Type><TTL>172800</TTL><ResourceRecords>"
+                                + "<ResourceRecord><Value>ns-2048.awsdns-64.com.</Value></ResourceRecord></ResourceRecords></ResourceRecordSet></ResourceRecordSets>"
+                                + "<IsTruncated>false</IsTruncated><MaxItems>1</MaxItems>"));
         try (DnsApi given = open("/hostedzone/Z111")) {
             assertEquals(ZONE, given.zoneOf(NAME));
             refused(ProblemCode.DNS_ZONE_MISSING, () -> given.zoneOf("example.com"));
@@ -72,11 +95,14 @@ class Route53ApiTest {
 
     @Test
     void aTextJoinsTheSetThatIsThere() throws Exception {
-        aws.on(RECORDS, 200, set("_x.home.example.com.", 300, "\"one\"")).on(CHANGE, 200, xml("ChangeResourceRecordSetsResponse", CHANGE_INFO));
+        aws.on(RECORDS, 200, set("_x.home.example.com.", 300, "\"one\""))
+                .on(CHANGE, 200, xml("ChangeResourceRecordSetsResponse", CHANGE_INFO));
         api.addText(ZONE, NAME, "two");
         String asked = aws.asked.get(1);
         assertTrue(asked.contains("<Action>UPSERT</Action>") && asked.contains("<TTL>300</TTL>"), asked);
-        assertTrue(asked.contains("<Value>&quot;one&quot;</Value>") && asked.contains("<Value>&quot;two&quot;</Value>"), asked);
+        assertTrue(
+                asked.contains("<Value>&quot;one&quot;</Value>") && asked.contains("<Value>&quot;two&quot;</Value>"),
+                asked);
         assertEquals("GET /2013-04-01/change/C2682N5HXP0BZ4", aws.asked.getLast());
     }
 
@@ -98,9 +124,13 @@ class Route53ApiTest {
 
     @Test
     void theLastTextTakesTheSetWithItExactlyAsItStands() throws Exception {
-        aws.on(RECORDS, 200, set("_x.home.example.com.", 300, "\"one\"")).on(CHANGE, 200, xml("ChangeResourceRecordSetsResponse", CHANGE_INFO));
+        aws.on(RECORDS, 200, set("_x.home.example.com.", 300, "\"one\""))
+                .on(CHANGE, 200, xml("ChangeResourceRecordSetsResponse", CHANGE_INFO));
         api.removeText(ZONE, NAME, "one");
-        assertTrue(aws.asked.get(1).contains("<Action>DELETE</Action>") && aws.asked.get(1).contains("<TTL>300</TTL>"), aws.asked::toString);
+        assertTrue(
+                aws.asked.get(1).contains("<Action>DELETE</Action>")
+                        && aws.asked.get(1).contains("<TTL>300</TTL>"),
+                aws.asked::toString);
     }
 
     @Test
@@ -112,9 +142,13 @@ class Route53ApiTest {
 
     @Test
     void anotherTextStays() throws Exception {
-        aws.on(RECORDS, 200, set("_x.home.example.com.", 60, "\"one\"", "\"two\"")).on(CHANGE, 200, xml("ChangeResourceRecordSetsResponse", CHANGE_INFO));
+        aws.on(RECORDS, 200, set("_x.home.example.com.", 60, "\"one\"", "\"two\""))
+                .on(CHANGE, 200, xml("ChangeResourceRecordSetsResponse", CHANGE_INFO));
         api.removeText(ZONE, NAME, "one");
-        assertTrue(aws.asked.get(1).contains("<Action>UPSERT</Action>") && !aws.asked.get(1).contains("&quot;one&quot;"), aws.asked::toString);
+        assertTrue(
+                aws.asked.get(1).contains("<Action>UPSERT</Action>")
+                        && !aws.asked.get(1).contains("&quot;one&quot;"),
+                aws.asked::toString);
     }
 
     @ParameterizedTest
@@ -138,12 +172,24 @@ class Route53ApiTest {
     @Test
     void refusalsSayWhichKeyWhichActionAndWhichTime() {
         AwsRefusals refusals = new AwsRefusals("AKIAIOSFODNN7EXAMPLE", "route53.amazonaws.com");
-        assertEquals("AKIAIOSFODNN7EXAMPLE", refusals.problem(403, "InvalidClientTokenId", "", NAME).args().get("credential"));
-        assertEquals("route53:ChangeResourceRecordSets (arn:aws:route53:::hostedzone/Z111)", refusals.problem(403, "AccessDenied",
-                "User: arn:aws:iam::1:user/x is not authorized to perform: route53:ChangeResourceRecordSets on resource: arn:aws:route53:::hostedzone/Z111"
-                        + " because no identity-based policy allows the route53:ChangeResourceRecordSets action", NAME).args().get("permission"));
-        Problem clock = refusals.problem(403, "SignatureDoesNotMatch",
-                "Signature expired: 20261122T150000Z is now earlier than 20261122T151000Z (20261122T151500Z - 5 min.)", NAME);
+        assertEquals(
+                "AKIAIOSFODNN7EXAMPLE",
+                refusals.problem(403, "InvalidClientTokenId", "", NAME).args().get("credential"));
+        assertEquals(
+                "route53:ChangeResourceRecordSets (arn:aws:route53:::hostedzone/Z111)",
+                refusals.problem(
+                                403,
+                                "AccessDenied",
+                                "User: arn:aws:iam::1:user/x is not authorized to perform: route53:ChangeResourceRecordSets on resource: arn:aws:route53:::hostedzone/Z111"
+                                        + " because no identity-based policy allows the route53:ChangeResourceRecordSets action",
+                                NAME)
+                        .args()
+                        .get("permission"));
+        Problem clock = refusals.problem(
+                403,
+                "SignatureDoesNotMatch",
+                "Signature expired: 20261122T150000Z is now earlier than 20261122T151000Z (20261122T151500Z - 5 min.)",
+                NAME);
         assertEquals("2026-11-22T15:00:00Z", clock.args().get("found"));
         assertEquals("2026-11-22T15:15:00Z", clock.args().get("required"));
     }
@@ -151,18 +197,32 @@ class Route53ApiTest {
     @Test
     void throttlingIsWaitedOutAndInTheEndNamed() throws Exception {
         String slow = error("Throttling", "Rate exceeded");
-        aws.on(BY_NAME, 400, slow).on(BY_NAME, 400, slow).on(BY_NAME, 200, xml("ListHostedZonesByNameResponse",
-                zones("/hostedzone/Z111", "home.example.com.", false) + "<IsTruncated>false</IsTruncated><MaxItems>100</MaxItems>"));
+        aws.on(BY_NAME, 400, slow)
+                .on(BY_NAME, 400, slow)
+                .on(
+                        BY_NAME,
+                        200,
+                        xml(
+                                "ListHostedZonesByNameResponse",
+                                zones("/hostedzone/Z111", "home.example.com.", false)
+                                        + "<IsTruncated>false</IsTruncated><MaxItems>100</MaxItems>"));
         assertEquals(ZONE, api.zoneOf(NAME));
         assertEquals(2, pauses.size());
         aws.on(RECORDS, 400, slow);
-        assertEquals(Retry.SOON, refused(ProblemCode.DNS_THROTTLED, () -> new DnsZone("", api.texts(ZONE, NAME).toString())).retry());
+        assertEquals(
+                Retry.SOON,
+                refused(
+                                ProblemCode.DNS_THROTTLED,
+                                () -> new DnsZone("", api.texts(ZONE, NAME).toString()))
+                        .retry());
         assertEquals(6, pauses.size());
     }
 
     private DnsApi open(String zoneId) throws ProblemException {
         return new ProviderApis(new Endpoints(aws.uri(), aws.uri(), aws.uri()), new Throttling(pauses::add))
-                .open(new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", zoneId, "us-east-1"), Secret.of("wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"));
+                .open(
+                        new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", zoneId, "us-east-1"),
+                        Secret.of("wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"));
     }
 
     private interface Call {
@@ -183,7 +243,8 @@ class Route53ApiTest {
     }
 
     private static String zone(String id, String name, boolean hidden) {
-        return "<HostedZone><Id>" + id + "</Id><Name>" + name + "</Name><CallerReference>mine</CallerReference><Config><Comment>c</Comment><PrivateZone>" + hidden
+        return "<HostedZone><Id>" + id + "</Id><Name>" + name
+                + "</Name><CallerReference>mine</CallerReference><Config><Comment>c</Comment><PrivateZone>" + hidden
                 + "</PrivateZone></Config><ResourceRecordSetCount>2</ResourceRecordSetCount></HostedZone>";
     }
 
@@ -192,16 +253,22 @@ class Route53ApiTest {
         for (String value : values) {
             records.append("<ResourceRecord><Value>").append(value).append("</Value></ResourceRecord>");
         }
-        return xml("ListResourceRecordSetsResponse", "<ResourceRecordSets><ResourceRecordSet><Name>" + name + "</Name><Type>TXT</Type><TTL>" + ttl
-                + "</TTL><ResourceRecords>" + records + "</ResourceRecords></ResourceRecordSet></ResourceRecordSets><IsTruncated>false</IsTruncated><MaxItems>1</MaxItems>");
+        return xml(
+                "ListResourceRecordSetsResponse",
+                "<ResourceRecordSets><ResourceRecordSet><Name>" + name + "</Name><Type>TXT</Type><TTL>" + ttl
+                        + "</TTL><ResourceRecords>" + records
+                        + "</ResourceRecords></ResourceRecordSet></ResourceRecordSets><IsTruncated>false</IsTruncated><MaxItems>1</MaxItems>");
     }
 
     private static String error(String code, String message) {
-        return xml("ErrorResponse", "<Error><Type>Sender</Type><Code>" + code + "</Code><Message>" + message + "</Message></Error>"
-                + "<RequestId>b25f48e8-84fd-11e6-80d9-574e0c4664cb</RequestId>");
+        return xml(
+                "ErrorResponse",
+                "<Error><Type>Sender</Type><Code>" + code + "</Code><Message>" + message + "</Message></Error>"
+                        + "<RequestId>b25f48e8-84fd-11e6-80d9-574e0c4664cb</RequestId>");
     }
 
     private static String xml(String root, String inside) {
-        return "<?xml version=\"1.0\"?>\n<" + root + " xmlns=\"https://route53.amazonaws.com/doc/2013-04-01/\">" + inside + "</" + root + ">";
+        return "<?xml version=\"1.0\"?>\n<" + root + " xmlns=\"https://route53.amazonaws.com/doc/2013-04-01/\">"
+                + inside + "</" + root + ">";
     }
 }

@@ -8,7 +8,16 @@ import org.junit.jupiter.api.Test;
 class TextValueTest {
     @Test
     void whatIsQuotedComesBack() {
-        for (String value : new String[] {"", "one", "two words", "a \"quote\" and a \\ backslash", "\\\\\"", "umlaut ä and € and \t", "x".repeat(600), "ä".repeat(300)}) {
+        for (String value : new String[] {
+            "",
+            "one",
+            "two words",
+            "a \"quote\" and a \\ backslash",
+            "\\\\\"",
+            "umlaut ä and € and \t",
+            "x".repeat(600),
+            "ä".repeat(300)
+        }) {
             assertEquals(value, TextValue.plain(TextValue.quoted(value)));
         }
     }

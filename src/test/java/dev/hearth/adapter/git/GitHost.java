@@ -38,15 +38,21 @@ final class GitHost implements AutoCloseable {
     private final HttpsServer https = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     /** Of the certificate that it shows over TLS; nobody has signed that. */
     final KeyStore keys = KeyStore.getInstance("PKCS12");
+
     final Path bare;
     volatile java.security.PublicKey writer;
     volatile boolean readOnly;
     /** Done once, between a client's look and its push. */
-    volatile Runnable meanwhile = () -> { };
+    volatile Runnable meanwhile = () -> {};
 
     GitHost(Path folder, KeyPair hostKey) throws Exception {
         bare = folder.resolve("home.git");
-        Git.init().setBare(true).setDirectory(bare.toFile()).setInitialBranch("main").call().close();
+        Git.init()
+                .setBare(true)
+                .setDirectory(bare.toFile())
+                .setInitialBranch("main")
+                .call()
+                .close();
         ssh.setHost("127.0.0.1");
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKey));
         ssh.setPublickeyAuthenticator((user, key, session) -> user.equals("git") && KeyUtils.compareKeys(writer, key));
@@ -103,8 +109,11 @@ final class GitHost implements AutoCloseable {
                 String[] words = getCommand().split(" ", 2);
                 boolean push = words[0].equals("git-receive-pack");
                 if (!words[1].equals("'/home.git'") || (push && readOnly)) {
-                    getErrorStream().write((push && readOnly ? "ERROR: The key you are authenticating with has been marked as read only.\n" : "ERROR: Repository not found.\n")
-                            .getBytes(StandardCharsets.UTF_8));
+                    getErrorStream()
+                            .write((push && readOnly
+                                            ? "ERROR: The key you are authenticating with has been marked as read only.\n"
+                                            : "ERROR: Repository not found.\n")
+                                    .getBytes(StandardCharsets.UTF_8));
                     getErrorStream().flush();
                     code = 1;
                 } else {
@@ -121,7 +130,7 @@ final class GitHost implements AutoCloseable {
         try (Repository repository = repository()) {
             if (push) {
                 meanwhile.run();
-                meanwhile = () -> { };
+                meanwhile = () -> {};
                 ReceivePack pack = new ReceivePack(repository);
                 pack.setBiDirectionalPipe(both);
                 pack.receive(in, out, null);
@@ -136,14 +145,18 @@ final class GitHost implements AutoCloseable {
     /** The smart protocol of gitprotocol-http(5). */
     private void serve(HttpExchange exchange) throws IOException {
         try (exchange) {
-            String expected = "Basic " + Base64.getEncoder().encodeToString(("hearth:" + TOKEN).getBytes(StandardCharsets.UTF_8));
+            String expected =
+                    "Basic " + Base64.getEncoder().encodeToString(("hearth:" + TOKEN).getBytes(StandardCharsets.UTF_8));
             String path = exchange.getRequestURI().getPath();
-            String service = path.endsWith("/info/refs") ? exchange.getRequestURI().getQuery().replaceAll(".*service=", "") : path.replaceAll(".*/", "");
+            String service = path.endsWith("/info/refs")
+                    ? exchange.getRequestURI().getQuery().replaceAll(".*service=", "")
+                    : path.replaceAll(".*/", "");
             if (!expected.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
                 exchange.getResponseHeaders().add("WWW-Authenticate", "Basic realm=\"git\"");
                 exchange.sendResponseHeaders(401, -1);
             } else if (path.startsWith("/home/")) {
-                exchange.getResponseHeaders().add("Location", exchange.getRequestURI().toString().replace("/home/", "/home.git/"));
+                exchange.getResponseHeaders()
+                        .add("Location", exchange.getRequestURI().toString().replace("/home/", "/home.git/"));
                 exchange.sendResponseHeaders(301, -1);
             } else if (!path.startsWith("/home.git/")) {
                 exchange.sendResponseHeaders(404, -1);
@@ -156,7 +169,9 @@ final class GitHost implements AutoCloseable {
             } else {
                 exchange.getResponseHeaders().add("Content-Type", "application/x-" + service + "-result");
                 InputStream body = exchange.getRequestBody();
-                InputStream in = "gzip".equals(exchange.getRequestHeaders().getFirst("Content-Encoding")) ? new GZIPInputStream(body) : body;
+                InputStream in = "gzip".equals(exchange.getRequestHeaders().getFirst("Content-Encoding"))
+                        ? new GZIPInputStream(body)
+                        : body;
                 exchange.sendResponseHeaders(200, 0);
                 speak(service.equals("git-receive-pack"), false, in, exchange.getResponseBody());
             }

@@ -29,36 +29,63 @@ import org.junit.jupiter.api.io.TempDir;
 class GitLabTest {
     private final String branch = "test-" + UUID.randomUUID();
     private final MemorySecretStore secrets = new MemorySecretStore();
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
+
     private JsonNode lab;
     private JGitRemotes remotes;
 
     @BeforeEach
     void look() throws Exception {
-        lab = new ObjectMapper().readTree(Path.of(System.getProperty("lab.git", "/var/tmp/hearth-lab/world/git.json")).toFile());
-        Path known = Files.writeString(folder.resolve("known_hosts"), lab.path("known_hosts").asText() + "\n");
+        lab = new ObjectMapper()
+                .readTree(Path.of(System.getProperty("lab.git", "/var/tmp/hearth-lab/world/git.json"))
+                        .toFile());
+        Path known = Files.writeString(
+                folder.resolve("known_hosts"), lab.path("known_hosts").asText() + "\n");
         remotes = new JGitRemotes(secrets, known, (target, cluster) -> Optional.empty());
     }
 
     @Test
     void writesOverSshAndReadsWithAReadersKey() throws Exception {
         String url = lab.path("ssh_url").asText();
-        GitRemote writer = remotes.open(new GitTarget.Ssh(url, branch, lab.path("writer").path("private_key").asText()), folder.resolve("w"));
+        GitRemote writer = remotes.open(
+                new GitTarget.Ssh(
+                        url, branch, lab.path("writer").path("private_key").asText()),
+                folder.resolve("w"));
         roundTrip(writer);
-        GitRemote reader = remotes.open(new GitTarget.Ssh(url, branch, lab.path("reader").path("private_key").asText()), folder.resolve("r"));
+        GitRemote reader = remotes.open(
+                new GitTarget.Ssh(
+                        url, branch, lab.path("reader").path("private_key").asText()),
+                folder.resolve("r"));
         assertEquals("one\n", reader.files(branch).get("a.txt"));
         refused(ProblemCode.GIT_READ_ONLY, reader);
         refused(ProblemCode.GIT_REFUSED, remotes.open(new GitTarget.Ssh(url, branch, null), folder.resolve("own")));
-        refused(ProblemCode.GIT_MISSING, remotes.open(new GitTarget.Ssh(url.replace("homelab", "nothing"), branch, lab.path("writer").path("private_key").asText()), folder.resolve("n")));
+        refused(
+                ProblemCode.GIT_MISSING,
+                remotes.open(
+                        new GitTarget.Ssh(
+                                url.replace("homelab", "nothing"),
+                                branch,
+                                lab.path("writer").path("private_key").asText()),
+                        folder.resolve("n")));
     }
 
     @Test
     void writesOverHttpsAndReadsWithAReadersToken() throws Exception {
         String url = lab.path("https_url").asText();
-        secrets.put(SecretRef.gitToken(), Secret.of(lab.path("writer").path("token").asText()));
-        roundTrip(remotes.open(new GitTarget.Https(url, branch, lab.path("writer").path("username").asText()), folder.resolve("w")));
-        secrets.put(SecretRef.gitToken(), Secret.of(lab.path("reader").path("token").asText()));
-        GitRemote reader = remotes.open(new GitTarget.Https(url, branch, lab.path("reader").path("username").asText()), folder.resolve("r"));
+        secrets.put(
+                SecretRef.gitToken(), Secret.of(lab.path("writer").path("token").asText()));
+        roundTrip(remotes.open(
+                new GitTarget.Https(
+                        url, branch, lab.path("writer").path("username").asText()),
+                folder.resolve("w")));
+        secrets.put(
+                SecretRef.gitToken(), Secret.of(lab.path("reader").path("token").asText()));
+        GitRemote reader = remotes.open(
+                new GitTarget.Https(
+                        url, branch, lab.path("reader").path("username").asText()),
+                folder.resolve("r"));
         assertEquals("one\n", reader.files(branch).get("a.txt"));
         refused(ProblemCode.GIT_READ_ONLY, reader);
         secrets.put(SecretRef.gitToken(), Secret.of("wrong"));
@@ -73,6 +100,10 @@ class GitLabTest {
     }
 
     private void refused(ProblemCode code, GitRemote git) {
-        assertEquals(code, assertThrows(ProblemException.class, () -> git.commit(branch, Map.of("b.txt", "x"), List.of(), "No")).problem().code());
+        assertEquals(
+                code,
+                assertThrows(ProblemException.class, () -> git.commit(branch, Map.of("b.txt", "x"), List.of(), "No"))
+                        .problem()
+                        .code());
     }
 }

@@ -46,8 +46,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GitRemoteTest {
-    private static final Map<String, String> FILES = Map.of("README.md", "hello\n", "apps/manifests/root.yaml", "kind: Application\n");
-    @TempDir Path folder;
+    private static final Map<String, String> FILES =
+            Map.of("README.md", "hello\n", "apps/manifests/root.yaml", "kind: Application\n");
+
+    @TempDir
+    Path folder;
+
     private final MemorySecretStore secrets = new MemorySecretStore();
     private KeyPair hostKey;
     private GitHost host;
@@ -72,13 +76,18 @@ class GitRemoteTest {
     /** JGit asks its settings first; without an answer the first use of a repository waits three seconds. */
     @Test
     void noDiskIsMeasured() throws Exception {
-        assertEquals(2, SystemReader.getInstance().getUserConfig().getTimeUnit("filesystem", "any disk", "timestampResolution", 0, TimeUnit.SECONDS));
+        assertEquals(
+                2,
+                SystemReader.getInstance()
+                        .getUserConfig()
+                        .getTimeUnit("filesystem", "any disk", "timestampResolution", 0, TimeUnit.SECONDS));
     }
 
     @Test
     void whatIsWrittenIsOnTheDisk() throws Exception {
         ready().commit("main", FILES, List.of(), "First");
-        try (Repository copy = new FileRepositoryBuilder().setGitDir(copy().toFile()).setBare().build()) {
+        try (Repository copy =
+                new FileRepositoryBuilder().setGitDir(copy().toFile()).setBare().build()) {
             assertTrue(copy.getConfig().getBoolean("core", "fsyncObjectFiles", false));
             assertTrue(copy.getConfig().getBoolean("core", "fsyncRefFiles", false));
         }
@@ -102,7 +111,9 @@ class GitRemoteTest {
 
     private void empty(String names) throws Exception {
         try (Stream<Path> files = Files.walk(copy())) {
-            for (Path file : files.filter(Files::isRegularFile).filter(file -> copy().relativize(file).toString().matches(names)).toList()) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(file -> copy().relativize(file).toString().matches(names))
+                    .toList()) {
                 Files.delete(file);
                 if (!names.equals("HEAD")) {
                     Files.createFile(file);
@@ -120,7 +131,9 @@ class GitRemoteTest {
         GitRemote git = ssh(null);
         String line = git.publicKey().orElseThrow();
         assertTrue(line.matches("ssh-ed25519 [A-Za-z0-9+/=]+ hearth home"), line);
-        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("home/deploy-key"))));
+        assertEquals(
+                "rw-------",
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve("home/deploy-key"))));
         authorize(line);
         pin();
         assertEquals(Map.of(), git.heads());
@@ -128,7 +141,9 @@ class GitRemoteTest {
         assertEquals(Map.of("main", commit), git.heads());
         assertEquals(FILES, git.files("main"));
         assertEquals(Map.of(), git.files("other"));
-        assertEquals(Files.readString(folder.resolve("home/deploy-key")), git.readCredential().get("sshPrivateKey").revealText());
+        assertEquals(
+                Files.readString(folder.resolve("home/deploy-key")),
+                git.readCredential().get("sshPrivateKey").revealText());
         assertEquals(line, ssh(null).publicKey().orElseThrow(), "the key stays");
     }
 
@@ -193,14 +208,17 @@ class GitRemoteTest {
         authorize(git.publicKey().orElseThrow());
         Problem unknown = problem(git::heads);
         assertEquals(ProblemCode.GIT_HOST_KEY_UNKNOWN, unknown.code());
-        assertEquals(KeyUtils.getFingerPrint(hostKey.getPublic()), unknown.args().get("fingerprint"));
+        assertEquals(
+                KeyUtils.getFingerPrint(hostKey.getPublic()), unknown.args().get("fingerprint"));
         assertTrue(git.hostKey().isEmpty());
         pin(KeyUtils.generateKeyPair("ecdsa-sha2-nistp256", 256));
         Problem changed = problem(git::heads);
         assertEquals(ProblemCode.GIT_HOST_KEY_CHANGED, changed.code());
         assertEquals(Retry.NEVER, changed.retry());
         pin();
-        assertEquals("[127.0.0.1]:" + host.ssh.getPort() + " " + PublicKeyEntry.toString(hostKey.getPublic()), git.hostKey().orElseThrow());
+        assertEquals(
+                "[127.0.0.1]:" + host.ssh.getPort() + " " + PublicKeyEntry.toString(hostKey.getPublic()),
+                git.hostKey().orElseThrow());
         assertEquals(Map.of(), git.heads());
     }
 
@@ -231,23 +249,33 @@ class GitRemoteTest {
         assertEquals(ProblemCode.SSH_PASSPHRASE_WRONG, problem(git::heads).code());
         secrets.put(SecretRef.gitKeyPassphrase(), Secret.of("canary-passphrase"));
         git.commit("main", FILES, List.of(), "First");
-        Path open = Files.write(folder.resolve("open"), git.readCredential().get("sshPrivateKey").reveal());
+        Path open = Files.write(
+                folder.resolve("open"),
+                git.readCredential().get("sshPrivateKey").reveal());
         secrets.forget(SecretRef.gitKeyPassphrase());
         assertEquals(FILES, ssh(open.toString()).files("main"));
-        assertEquals(AuthorizedKeyEntry.parseAuthorizedKeyEntry(ssh(open.toString()).publicKey().orElseThrow()).resolvePublicKey(null, null, null), pair.getPublic());
+        assertEquals(
+                AuthorizedKeyEntry.parseAuthorizedKeyEntry(
+                                ssh(open.toString()).publicKey().orElseThrow())
+                        .resolvePublicKey(null, null, null),
+                pair.getPublic());
     }
 
     @Test
     void aRepositoryThatIsNotThereAndOneThatMayOnlyBeReadAreToldApart() throws Exception {
         GitRemote git = ready();
         GitTarget.Ssh elsewhere = new GitTarget.Ssh(host.sshUrl().replace("home.git", "away.git"), "main", null);
-        assertEquals(ProblemCode.GIT_MISSING, problem(remotes.open(elsewhere, folder.resolve("home"))::heads).code());
+        assertEquals(
+                ProblemCode.GIT_MISSING,
+                problem(remotes.open(elsewhere, folder.resolve("home"))::heads).code());
         git.mayWrite();
         assertEquals(Map.of(), git.heads());
         host.readOnly = true;
         assertEquals(Map.of(), git.heads());
         assertEquals(ProblemCode.GIT_READ_ONLY, problem(git::mayWrite).code());
-        assertEquals(ProblemCode.GIT_READ_ONLY, problem(() -> git.commit("main", FILES, List.of(), "First")).code());
+        assertEquals(
+                ProblemCode.GIT_READ_ONLY,
+                problem(() -> git.commit("main", FILES, List.of(), "First")).code());
     }
 
     @Test
@@ -256,8 +284,11 @@ class GitRemoteTest {
         try (ServerSocket socket = new ServerSocket(0)) {
             closed = socket.getLocalPort();
         }
-        GitRemote bySsh = remotes.open(new GitTarget.Ssh("ssh://git@127.0.0.1:" + closed + "/home.git", "main", null), folder.resolve("home"));
-        GitRemote byHttp = remotes.open(new GitTarget.Https("http://127.0.0.1:" + closed + "/home.git", "main", "hearth"), folder.resolve("home"));
+        GitRemote bySsh = remotes.open(
+                new GitTarget.Ssh("ssh://git@127.0.0.1:" + closed + "/home.git", "main", null), folder.resolve("home"));
+        GitRemote byHttp = remotes.open(
+                new GitTarget.Https("http://127.0.0.1:" + closed + "/home.git", "main", "hearth"),
+                folder.resolve("home"));
         secrets.put(SecretRef.gitToken(), Secret.of(GitHost.TOKEN));
         for (GitRemote git : List.of(bySsh, byHttp)) {
             Problem problem = problem(git::heads);
@@ -270,11 +301,19 @@ class GitRemoteTest {
     @Test
     void overTlsTheAuthorityThatThePlanNamesIsTrusted() throws Exception {
         secrets.put(SecretRef.gitToken(), Secret.of(GitHost.TOKEN));
-        GitRemote strange = remotes.open(new GitTarget.Https(host.httpsUrl(), "main", "hearth"), folder.resolve("home"));
+        GitRemote strange =
+                remotes.open(new GitTarget.Https(host.httpsUrl(), "main", "hearth"), folder.resolve("home"));
         assertEquals(ProblemCode.GIT_CERTIFICATE, problem(strange::heads).code());
-        String ca = "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(host.keys.getCertificate(host.keys.aliases().nextElement()).getEncoded())
+        String ca = "-----BEGIN CERTIFICATE-----\n"
+                + Base64.getMimeEncoder()
+                        .encodeToString(host.keys
+                                .getCertificate(host.keys.aliases().nextElement())
+                                .getEncoded())
                 + "\n-----END CERTIFICATE-----\n";
-        assertEquals(Map.of(), remotes.open(new GitTarget.Https(host.httpsUrl(), "main", "hearth", ca), folder.resolve("home")).heads());
+        assertEquals(
+                Map.of(),
+                remotes.open(new GitTarget.Https(host.httpsUrl(), "main", "hearth", ca), folder.resolve("home"))
+                        .heads());
     }
 
     @Test
@@ -292,12 +331,21 @@ class GitRemoteTest {
         git.mayWrite();
         host.readOnly = true;
         assertEquals(ProblemCode.GIT_READ_ONLY, problem(git::mayWrite).code());
-        assertEquals(ProblemCode.GIT_READ_ONLY, problem(() -> git.commit("main", Map.of("a", "b"), List.of(), "Second")).code());
-        GitTarget.Https elsewhere = new GitTarget.Https(host.httpUrl().replace("home.git", "away.git"), "main", "hearth");
-        assertEquals(ProblemCode.GIT_MISSING, problem(remotes.open(elsewhere, folder.resolve("home"))::heads).code());
+        assertEquals(
+                ProblemCode.GIT_READ_ONLY,
+                problem(() -> git.commit("main", Map.of("a", "b"), List.of(), "Second"))
+                        .code());
+        GitTarget.Https elsewhere =
+                new GitTarget.Https(host.httpUrl().replace("home.git", "away.git"), "main", "hearth");
+        assertEquals(
+                ProblemCode.GIT_MISSING,
+                problem(remotes.open(elsewhere, folder.resolve("home"))::heads).code());
         try (var files = Files.walk(folder.resolve("home"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertFalse(new String(Files.readAllBytes(file), java.nio.charset.StandardCharsets.ISO_8859_1).contains(GitHost.TOKEN), file.toString());
+                assertFalse(
+                        new String(Files.readAllBytes(file), java.nio.charset.StandardCharsets.ISO_8859_1)
+                                .contains(GitHost.TOKEN),
+                        file.toString());
             }
         }
     }
@@ -306,7 +354,10 @@ class GitRemoteTest {
     @Test
     void anAddressThatOnlyLeadsToTheRepositoryIsNotTaken() throws Exception {
         secrets.put(SecretRef.gitToken(), Secret.of(GitHost.TOKEN));
-        Problem moved = problem(remotes.open(new GitTarget.Https(host.httpUrl().replace(".git", ""), "main", "hearth"), folder.resolve("home"))::heads);
+        Problem moved =
+                problem(remotes.open(
+                        new GitTarget.Https(host.httpUrl().replace(".git", ""), "main", "hearth"),
+                        folder.resolve("home"))::heads);
         assertEquals("GIT_MISSING moved", moved.code() + " " + moved.args().get("code"));
     }
 
@@ -323,7 +374,10 @@ class GitRemoteTest {
         assertEquals("new\n", Files.readString(place.resolve("README.md")));
         assertEquals("mine\n", Files.readString(place.resolve("notes.txt")));
         Files.writeString(place.resolve("README.md"), "edited by hand\n");
-        assertEquals(ProblemCode.GIT_FOLDER, problem(() -> git.commit("main", Map.of("README.md", "newer\n"), List.of(), "Third")).code());
+        assertEquals(
+                ProblemCode.GIT_FOLDER,
+                problem(() -> git.commit("main", Map.of("README.md", "newer\n"), List.of(), "Third"))
+                        .code());
         assertEquals("edited by hand\n", Files.readString(place.resolve("README.md")));
         assertEquals("new\n", git.files("main").get("README.md"));
     }
@@ -336,8 +390,13 @@ class GitRemoteTest {
         git.commit("main", FILES, List.of(), "First");
         String filter = "[filter \"%s\"]\n\tsmudge = \"touch '" + folder.resolve("ran") + "'; cat\"\n";
         Files.writeString(place.resolve(".git/more"), filter.formatted("b"));
-        Files.writeString(place.resolve(".git/config"), filter.formatted("a") + "[include \"c\"]\n\tpath = more\n", StandardOpenOption.APPEND);
-        Files.writeString(Files.createDirectories(place.resolve(".git/info")).resolve("attributes"), "*.md filter=a\n*.yaml filter=b\n");
+        Files.writeString(
+                place.resolve(".git/config"),
+                filter.formatted("a") + "[include \"c\"]\n\tpath = more\n",
+                StandardOpenOption.APPEND);
+        Files.writeString(
+                Files.createDirectories(place.resolve(".git/info")).resolve("attributes"),
+                "*.md filter=a\n*.yaml filter=b\n");
         for (String name : List.of("new.md", "new.yaml")) {
             git.commit("main", Map.of(name, "new\n"), List.of(), "Second");
             assertEquals("new\n", Files.readString(place.resolve(name)));
@@ -348,7 +407,9 @@ class GitRemoteTest {
     private String byAnother() {
         try (var repository = host.repository()) {
             var head = repository.resolve("refs/heads/main");
-            var made = new Trees(repository).commit(head, Map.of("theirs.txt", "theirs\n"), List.of(), "Theirs").orElseThrow();
+            var made = new Trees(repository)
+                    .commit(head, Map.of("theirs.txt", "theirs\n"), List.of(), "Theirs")
+                    .orElseThrow();
             var update = repository.updateRef("refs/heads/main");
             update.setNewObjectId(made);
             update.update();
@@ -378,7 +439,8 @@ class GitRemoteTest {
     }
 
     private void pin(KeyPair key) throws Exception {
-        Files.writeString(known, "[127.0.0.1]:" + host.ssh.getPort() + " " + PublicKeyEntry.toString(key.getPublic()) + "\n");
+        Files.writeString(
+                known, "[127.0.0.1]:" + host.ssh.getPort() + " " + PublicKeyEntry.toString(key.getPublic()) + "\n");
     }
 
     private interface Asked {

@@ -21,10 +21,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** GNOME's keyring, which a desktop session starts, under a D-Bus session and in a home of its own. Debian: gnome-keyring, dbus-daemon. */
+/**
+ * GNOME's keyring, which a desktop session starts, under a D-Bus session and in a home of its own. Debian:
+ * gnome-keyring, dbus-daemon.
+ */
 @Tag("desk")
 class KeyringDeskTest {
-    private static final Map<SecretRef, Secret> PASSWORDS = Map.of(new SecretRef("sudo-password"), Secret.of("correct-hörse"));
+    private static final Map<SecretRef, Secret> PASSWORDS =
+            Map.of(new SecretRef("sudo-password"), Secret.of("correct-hörse"));
 
     /** The daemon takes the password from standard input, and is ready when it says where it listens. */
     private static final String SESSION = """
@@ -40,7 +44,8 @@ class KeyringDeskTest {
             exit "$code"
             """;
 
-    @TempDir Path home;
+    @TempDir
+    Path home;
 
     @Test
     void theRealKeychainKeepsThemAndSaysSoWhenItIsLocked() throws Exception {
@@ -52,13 +57,31 @@ class KeyringDeskTest {
     private List<String> session(String how, String what) throws IOException, InterruptedException {
         Path run = home.resolve("run");
         AtomicFile.folders(run);
-        ProcessBuilder process = new ProcessBuilder("dbus-run-session", "--", "bash", "-c", SESSION, "session", how,
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Dfile.encoding=UTF-8", "-Dstdout.encoding=UTF-8", "-cp", System.getProperty("java.class.path"),
-                KeyringDeskTest.class.getName(), home.toString(), what).redirectError(home.resolve("errors").toFile());
+        ProcessBuilder process = new ProcessBuilder(
+                        "dbus-run-session",
+                        "--",
+                        "bash",
+                        "-c",
+                        SESSION,
+                        "session",
+                        how,
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Dfile.encoding=UTF-8",
+                        "-Dstdout.encoding=UTF-8",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        KeyringDeskTest.class.getName(),
+                        home.toString(),
+                        what)
+                .redirectError(home.resolve("errors").toFile());
         process.environment().putAll(Map.of("HOME", home.toString(), "XDG_RUNTIME_DIR", run.toString()));
         process.environment().keySet().removeAll(List.of("DISPLAY", "WAYLAND_DISPLAY", "JAVA_TOOL_OPTIONS"));
         Process session = process.start();
-        List<String> said = new String(session.getInputStream().readAllBytes(), StandardCharsets.UTF_8).lines().filter(line -> line.startsWith("- ")).map(line -> line.substring(2)).toList();
+        List<String> said = new String(session.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> line.startsWith("- "))
+                .map(line -> line.substring(2))
+                .toList();
         assertTrue(session.waitFor(20, TimeUnit.SECONDS));
         return said;
     }
@@ -93,7 +116,9 @@ class KeyringDeskTest {
 
     private static String read(Keychain keychain) throws ProblemException, InterruptedException {
         Optional<Map<SecretRef, Secret>> kept = keychain.read("home");
-        return kept.map(all -> String.join(" ", all.values().stream().map(Secret::revealText).toList())).orElse("nothing");
+        return kept.map(all -> String.join(
+                        " ", all.values().stream().map(Secret::revealText).toList()))
+                .orElse("nothing");
     }
 
     private interface Doing {

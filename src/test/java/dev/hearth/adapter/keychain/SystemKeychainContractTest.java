@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SystemKeychainContractTest extends KeychainContract {
     private static final Map<SecretRef, Secret> PASSWORDS = Map.of(new SecretRef("sudo-password"), Secret.of("canary"));
 
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
 
     private final Map<String, String> entries = new HashMap<>();
     private boolean locked;
@@ -35,7 +36,9 @@ class SystemKeychainContractTest extends KeychainContract {
     private final Vault vault = new Vault() {
         @Override
         public String get(String account) throws ProblemException {
-            return Optional.ofNullable(entries.get(account)).filter(any -> !locked).orElseThrow(() -> silent());
+            return Optional.ofNullable(entries.get(account))
+                    .filter(any -> !locked)
+                    .orElseThrow(() -> silent());
         }
 
         @Override
@@ -81,7 +84,10 @@ class SystemKeychainContractTest extends KeychainContract {
         clusters.save(ClusterDraft.empty().withName("home"));
         assertFalse(keychain().keeps("home"));
         keychain().keep("home", Map.of());
-        assertEquals(Optional.of(PASSWORDS), keychain().read("cabin"), "a new cluster under the old name has an entry of its own");
+        assertEquals(
+                Optional.of(PASSWORDS),
+                keychain().read("cabin"),
+                "a new cluster under the old name has an entry of its own");
         try (var files = Files.walk(folder)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertFalse(Files.readString(file).contains("canary"), file.toString());
@@ -94,7 +100,8 @@ class SystemKeychainContractTest extends KeychainContract {
         keychain().keep("home", PASSWORDS);
         assertTrue(entries.keySet().iterator().next().startsWith("home-"));
         entries.replaceAll((account, content) -> "canary: [");
-        ProblemException thrown = assertThrows(ProblemException.class, () -> keychain().read("home"));
+        ProblemException thrown =
+                assertThrows(ProblemException.class, () -> keychain().read("home"));
         assertEquals(ProblemCode.KEYCHAIN_SILENT, thrown.problem().code());
         assertFalse((thrown.getCause() + thrown.problem().detail()).contains("canary"));
     }

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AgeKitsTest {
     private static final Secret PASSPHRASE = Secret.of("canary pässphrase");
-    private static final Map<String, Secret> FILES = Map.of("sealing-keys.yaml", Secret.of("canary: 1\n"), "README.txt", Secret.of("Guten Tag\n"));
+    private static final Map<String, Secret> FILES =
+            Map.of("sealing-keys.yaml", Secret.of("canary: 1\n"), "README.txt", Secret.of("Guten Tag\n"));
 
     @TempDir
     Path folder;
@@ -63,14 +64,19 @@ class AgeKitsTest {
         byte[] content = Files.readAllBytes(place);
         content[content.length - 3] ^= 1;
         Files.write(place, content);
-        assertEquals(ProblemCode.KIT_DAMAGED, assertThrows(ProblemException.class, () -> kits.read(file, PASSPHRASE)).problem().code());
+        assertEquals(
+                ProblemCode.KIT_DAMAGED,
+                assertThrows(ProblemException.class, () -> kits.read(file, PASSPHRASE))
+                        .problem()
+                        .code());
         assertEquals(List.of(place), list());
     }
 
     @Test
     void theWorkIsThatOfAgeItself() throws Exception {
         new AgeKits(folder).write(Path.of("~/kit.age"), PASSPHRASE, FILES);
-        String second = Files.readString(folder.resolve("kit.age"), StandardCharsets.ISO_8859_1).split("\n", -1)[1];
+        String second = Files.readString(folder.resolve("kit.age"), StandardCharsets.ISO_8859_1)
+                .split("\n", -1)[1];
         assertTrue(second.matches("-> scrypt [A-Za-z0-9+/]{22} 18"), second);
     }
 
@@ -85,7 +91,10 @@ class AgeKitsTest {
         byte[] salt = {1};
         assertArrayEquals(new byte[] {1, 10, 'a'}, scrypt.key(Secret.of("a"), salt, 10));
         scrypt.key(Secret.of("a"), salt, 10)[0] = 9;
-        assertArrayEquals(new byte[] {1, 10, 'a'}, scrypt.key(Secret.of("a"), salt, 10), "what was handed out is wiped by others");
+        assertArrayEquals(
+                new byte[] {1, 10, 'a'},
+                scrypt.key(Secret.of("a"), salt, 10),
+                "what was handed out is wiped by others");
         assertEquals(List.of(10), derived);
         assertArrayEquals(new byte[] {1, 10, 'b'}, scrypt.key(Secret.of("b"), salt, 10));
         assertArrayEquals(new byte[] {2, 10, 'b'}, scrypt.key(Secret.of("b"), new byte[] {2}, 10));
@@ -107,7 +116,11 @@ class AgeKitsTest {
         assertFalse(told(thrown).contains("canary"));
         Path taken = Files.createDirectory(folder.resolve("taken"));
         Files.writeString(taken.resolve("inside"), "");
-        assertEquals(ProblemCode.KIT_UNWRITABLE, assertThrows(ProblemException.class, () -> kits.write(taken, PASSPHRASE, FILES)).problem().code());
+        assertEquals(
+                ProblemCode.KIT_UNWRITABLE,
+                assertThrows(ProblemException.class, () -> kits.write(taken, PASSPHRASE, FILES))
+                        .problem()
+                        .code());
         assertEquals(List.of(file, taken), list());
     }
 
@@ -115,7 +128,8 @@ class AgeKitsTest {
     void whatIsNoKitIsSaidToBeNone() throws Exception {
         AgeKits kits = new AgeKits(folder, 10);
         Path file = folder.resolve("kit.age");
-        for (String text : List.of("canary", "age-encryption.org/v1\n-> X25519 somebody's key\n", "PK\3\4 a zip in the clear")) {
+        for (String text :
+                List.of("canary", "age-encryption.org/v1\n-> X25519 somebody's key\n", "PK\3\4 a zip in the clear")) {
             Files.writeString(file, text);
             ProblemException thrown = assertThrows(ProblemException.class, () -> kits.read(file, PASSPHRASE), text);
             assertEquals(ProblemCode.KIT_UNREADABLE, thrown.problem().code(), text);
@@ -124,9 +138,24 @@ class AgeKitsTest {
 
     /** age's own test kit: what its authors say of each file. */
     @ParameterizedTest
-    @ValueSource(strings = {"scrypt", "scrypt_bad_tag", "scrypt_double", "scrypt_extra_argument", "scrypt_not_canonical_salt", "scrypt_salt_long",
-            "scrypt_salt_short", "scrypt_work_factor_23", "scrypt_work_factor_hex", "scrypt_work_factor_leading_plus", "scrypt_work_factor_zero",
-            "scrypt_work_factor_wrong", "scrypt_and_x25519", "scrypt_uppercase", "scrypt_long_file_key"})
+    @ValueSource(
+            strings = {
+                "scrypt",
+                "scrypt_bad_tag",
+                "scrypt_double",
+                "scrypt_extra_argument",
+                "scrypt_not_canonical_salt",
+                "scrypt_salt_long",
+                "scrypt_salt_short",
+                "scrypt_work_factor_23",
+                "scrypt_work_factor_hex",
+                "scrypt_work_factor_leading_plus",
+                "scrypt_work_factor_zero",
+                "scrypt_work_factor_wrong",
+                "scrypt_and_x25519",
+                "scrypt_uppercase",
+                "scrypt_long_file_key"
+            })
     void theVectorsOfAgeEndAsTheySay(String name) throws Exception {
         byte[] whole = resource(name);
         String text = new String(whole, StandardCharsets.ISO_8859_1);
@@ -134,7 +163,8 @@ class AgeKitsTest {
         String head = text.substring(0, start);
         byte[] file = Arrays.copyOfRange(whole, start, whole.length);
         if (head.contains("expect: success")) {
-            String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(open(file)));
+            String sum = HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(open(file)));
             assertTrue(head.contains("payload: " + sum), sum);
         } else {
             assertThrows(GeneralSecurityException.class, () -> open(file), head);
@@ -143,7 +173,9 @@ class AgeKitsTest {
 
     private static byte[] open(byte[] file) throws GeneralSecurityException, IOException {
         try (ReadableByteChannel plain = new StandardDecryptingChannelFactory()
-                .newDecryptingChannel(Channels.newChannel(new ByteArrayInputStream(file)), List.of(new Passphrase(Secret.of("password"))))) {
+                .newDecryptingChannel(
+                        Channels.newChannel(new ByteArrayInputStream(file)),
+                        List.of(new Passphrase(Secret.of("password"))))) {
             return Channels.newInputStream(plain).readAllBytes();
         }
     }

@@ -29,12 +29,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ApiProblemsTest {
     @ParameterizedTest
     @CsvSource({
-        "400, API_REJECTED, AFTER_FIX", "401, API_FORBIDDEN, AFTER_FIX", "403, API_FORBIDDEN, AFTER_FIX", "404, API_REJECTED, AFTER_FIX", "422, API_REJECTED, AFTER_FIX",
-        "409, API_CONFLICT, SOON", "429, API_UNREACHABLE, SOON", "500, API_UNREACHABLE, SOON", "503, API_UNREACHABLE, SOON", "504, API_UNREACHABLE, SOON"
+        "400, API_REJECTED, AFTER_FIX", "401, API_FORBIDDEN, AFTER_FIX", "403, API_FORBIDDEN, AFTER_FIX",
+                "404, API_REJECTED, AFTER_FIX", "422, API_REJECTED, AFTER_FIX",
+        "409, API_CONFLICT, SOON", "429, API_UNREACHABLE, SOON", "500, API_UNREACHABLE, SOON",
+                "503, API_UNREACHABLE, SOON", "504, API_UNREACHABLE, SOON"
     })
     void namesEachRefusalAndRepeatsItsWords(int status, ProblemCode code, Retry retry) throws Exception {
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = apis(server.port())) {
-            server.reply("GET /api/v1/nodes", status, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"etcdserver: leader changed\",\"code\":" + status + "}");
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = apis(server.port())) {
+            server.reply(
+                    "GET /api/v1/nodes",
+                    status,
+                    "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"etcdserver: leader changed\",\"code\":"
+                            + status + "}");
             Problem problem = Problems.of(open(apis)::nodes);
             assertEquals(code, problem.code());
             assertEquals(retry, problem.retry());
@@ -45,7 +52,8 @@ class ApiProblemsTest {
     /** k3s's own answers, before the API server is up, are no Status objects. */
     @Test
     void takesAServerThatIsNotYetUpForUnreachable() throws Exception {
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = apis(server.port())) {
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = apis(server.port())) {
             server.reply("GET /api/v1/nodes", 503, "apiserver not ready\n");
             Problem problem = Problems.of(open(apis)::nodes);
             assertEquals(ProblemCode.API_UNREACHABLE, problem.code());
@@ -56,7 +64,8 @@ class ApiProblemsTest {
     @ParameterizedTest
     @CsvSource({"stranger-server", "unnamed"})
     void refusesAServerThatTheClustersCaDoesNotVouchForAtThisAddress(String keys) throws Exception {
-        try (FakeApi server = FakeApi.start(keys); Fabric8Apis apis = apis(server.port())) {
+        try (FakeApi server = FakeApi.start(keys);
+                Fabric8Apis apis = apis(server.port())) {
             Problem problem = Problems.of(open(apis)::nodes);
             assertEquals(ProblemCode.API_CERTIFICATE, problem.code());
             assertEquals(Retry.AFTER_FIX, problem.retry());
@@ -67,7 +76,8 @@ class ApiProblemsTest {
     /** A new cluster's is valid from the second in which it begins: the server's here begins in 2120. */
     @Test
     void takesAClockThatIsSlowForNoStranger() throws Exception {
-        try (FakeApi server = FakeApi.start("young"); Fabric8Apis apis = apis(server.port())) {
+        try (FakeApi server = FakeApi.start("young");
+                Fabric8Apis apis = apis(server.port())) {
             Problem problem = Problems.of(apis.open("127.0.0.1", FakeApi.kubeconfig("young-ca"))::nodes);
             assertEquals(ProblemCode.API_CERTIFICATE_TIME, problem.code(), problem.detail());
             assertEquals(Retry.SOON, problem.retry());
@@ -76,10 +86,16 @@ class ApiProblemsTest {
 
     @Test
     void seesAPageWhereKubernetesShouldBe() throws Exception {
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = apis(server.port())) {
-            server.reply("GET /readyz", 200, "<html>router</html>").reply("GET /api/v1/nodes", 200, "<html>router</html>");
-            assertEquals(ProblemCode.API_NOT_KUBERNETES, Problems.of(open(apis)::version).code());
-            assertEquals(ProblemCode.API_NOT_KUBERNETES, Problems.of(open(apis)::nodes).code());
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = apis(server.port())) {
+            server.reply("GET /readyz", 200, "<html>router</html>")
+                    .reply("GET /api/v1/nodes", 200, "<html>router</html>");
+            assertEquals(
+                    ProblemCode.API_NOT_KUBERNETES,
+                    Problems.of(open(apis)::version).code());
+            assertEquals(
+                    ProblemCode.API_NOT_KUBERNETES,
+                    Problems.of(open(apis)::nodes).code());
         }
     }
 
@@ -109,11 +125,13 @@ class ApiProblemsTest {
 
     @Test
     void isUnreachableWhenTheConnectionIsReset() throws Exception {
-        try (ServerSocket server = listen(); Fabric8Apis apis = apis(server.getLocalPort())) {
-            Thread.ofVirtual().start(() -> acceptAnd(server, socket -> {
-                socket.setSoLinger(true, 0);
-                socket.close();
-            }));
+        try (ServerSocket server = listen();
+                Fabric8Apis apis = apis(server.getLocalPort())) {
+            Thread.ofVirtual()
+                    .start(() -> acceptAnd(server, socket -> {
+                        socket.setSoLinger(true, 0);
+                        socket.close();
+                    }));
             assertUnreachable(apis);
         }
     }
@@ -121,7 +139,8 @@ class ApiProblemsTest {
     /** As a server that was cut off: the connection stands and nothing comes. */
     @Test
     void givesUpOnSilence() throws Exception {
-        try (ServerSocket server = listen(); Fabric8Apis apis = new Fabric8Apis(server.getLocalPort(), Duration.ofMillis(300))) {
+        try (ServerSocket server = listen();
+                Fabric8Apis apis = new Fabric8Apis(server.getLocalPort(), Duration.ofMillis(300))) {
             assertTimeoutPreemptively(Duration.ofSeconds(30), () -> assertUnreachable(apis));
         }
     }
@@ -129,7 +148,8 @@ class ApiProblemsTest {
     /** As a server that loses power while it speaks. */
     @Test
     void givesUpOnAnAnswerThatStopsHalfWay() throws Exception {
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMillis(300))) {
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMillis(300))) {
             CountDownLatch over = new CountDownLatch(1);
             server.handle("/api/v1", exchange -> {
                 exchange.getResponseHeaders().set("Content-Type", "application/json");
@@ -145,7 +165,9 @@ class ApiProblemsTest {
             Manifest notes = new Manifest(new ObjectRef("v1", "ConfigMap", "default", "notes"), "");
             assertTimeoutPreemptively(Duration.ofSeconds(60), () -> {
                 assertUnreachable(apis);
-                assertEquals(ProblemCode.API_UNREACHABLE, Problems.of(() -> open(apis).unchanged(List.of(notes))).code());
+                assertEquals(
+                        ProblemCode.API_UNREACHABLE,
+                        Problems.of(() -> open(apis).unchanged(List.of(notes))).code());
             });
             over.countDown();
         }
@@ -153,7 +175,8 @@ class ApiProblemsTest {
 
     @Test
     void canBeInterruptedWhileItWaits() throws Exception {
-        try (ServerSocket server = listen(); Fabric8Apis apis = new Fabric8Apis(server.getLocalPort(), Duration.ofMinutes(5))) {
+        try (ServerSocket server = listen();
+                Fabric8Apis apis = new Fabric8Apis(server.getLocalPort(), Duration.ofMinutes(5))) {
             CountDownLatch connected = new CountDownLatch(1);
             Thread.ofVirtual().start(() -> acceptAnd(server, socket -> connected.countDown()));
             ClusterApi api = open(apis);
@@ -168,7 +191,9 @@ class ApiProblemsTest {
             connected.await();
             asking.interrupt();
             asking.join(Duration.ofSeconds(30));
-            assertEquals(InterruptedException.class, end.get() == null ? null : end.get().getClass());
+            assertEquals(
+                    InterruptedException.class,
+                    end.get() == null ? null : end.get().getClass());
         }
     }
 

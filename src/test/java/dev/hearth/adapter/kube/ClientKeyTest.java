@@ -17,7 +17,8 @@ class ClientKeyTest {
     void anRsaKeyIsTheSameInBothOfItsForms() throws Exception {
         byte[] certificate = resource("tls.crt");
         ClientKey older = ClientKey.of(certificate, resource("tls.key"));
-        ClientKey newer = ClientKey.of(certificate, TestKeys.upstream().privateKey().reveal());
+        ClientKey newer =
+                ClientKey.of(certificate, TestKeys.upstream().privateKey().reveal());
         assertEquals(newer.getPrivateKey("client"), older.getPrivateKey("client"));
         assertNotNull(older.chooseEngineClientAlias(new String[] {"EC", "RSA"}, null, null));
         assertNull(older.chooseEngineClientAlias(new String[] {"EC"}, null, null));

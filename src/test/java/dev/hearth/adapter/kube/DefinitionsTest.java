@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Timeout;
 
 /** A server that is slow over a definition, as the lab's were over Argo CD's. */
 class DefinitionsTest {
-    private static final Manifest DEFINITION = new Manifest(new ObjectRef("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "things.example.com"), """
+    private static final Manifest DEFINITION = new Manifest(
+            new ObjectRef("apiextensions.k8s.io/v1", "CustomResourceDefinition", "", "things.example.com"), """
             {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "things.example.com"}}""");
     private final CountDownLatch writing = new CountDownLatch(2);
     private final CompletableFuture<Boolean> written = new CompletableFuture<>();
@@ -31,21 +32,27 @@ class DefinitionsTest {
     @Test
     @Timeout(60)
     void itsWritingIsStillWaitedForWhenALaterCallHasBeenGivenUp() throws Exception {
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofSeconds(3));
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofSeconds(3));
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             server.handle("/apis/apiextensions.k8s.io", this::slowly);
             server.handle("/api/v1", exchange -> written.join());
             ClusterApi api = apis.open("127.0.0.1", FakeApi.kubeconfig());
-            List<Future<Boolean>> writes = List.of(threads.submit(() -> {
-                api.apply(DEFINITION);
-                return true;
-            }), threads.submit(() -> {
-                api.objects().annotate(DEFINITION.ref(), Map.of("a", "b"));
-                return true;
-            }));
+            List<Future<Boolean>> writes = List.of(
+                    threads.submit(() -> {
+                        api.apply(DEFINITION);
+                        return true;
+                    }),
+                    threads.submit(() -> {
+                        api.objects().annotate(DEFINITION.ref(), Map.of("a", "b"));
+                        return true;
+                    }));
             try {
                 writing.await();
-                assertEquals(ProblemCode.API_UNREACHABLE, Problems.of(() -> api.objects().delete(new ObjectRef("v1", "ConfigMap", "default", "notes"))).code());
+                assertEquals(
+                        ProblemCode.API_UNREACHABLE,
+                        Problems.of(() -> api.objects().delete(new ObjectRef("v1", "ConfigMap", "default", "notes")))
+                                .code());
             } finally {
                 written.complete(true);
             }

@@ -68,7 +68,9 @@ class Fabric8ApiTest {
     }
 
     private static Set<Thread> selectors() {
-        return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().endsWith("-SelectorManager")).collect(Collectors.toSet());
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().endsWith("-SelectorManager"))
+                .collect(Collectors.toSet());
     }
 
     @Test
@@ -78,27 +80,46 @@ class Fabric8ApiTest {
         server.reply(path, 201, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Success\"}");
         api.objects().evict(pod);
 
-        server.reply(path, 404, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"reason\":\"NotFound\",\"message\":\"pods not found\",\"code\":404}");
+        server.reply(
+                path,
+                404,
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"reason\":\"NotFound\",\"message\":\"pods not found\",\"code\":404}");
         api.objects().evict(pod);
 
-        server.reply(path, 429, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"reason\":\"TooManyRequests\","
-                + "\"message\":\"Cannot evict pod as it would violate the pod's disruption budget.\",\"code\":429}");
-        Problem blocked = assertThrows(ProblemException.class, () -> api.objects().evict(pod)).problem();
+        server.reply(
+                path,
+                429,
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"reason\":\"TooManyRequests\","
+                        + "\"message\":\"Cannot evict pod as it would violate the pod's disruption budget.\",\"code\":429}");
+        Problem blocked = assertThrows(
+                        ProblemException.class, () -> api.objects().evict(pod))
+                .problem();
         assertEquals(ProblemCode.EVICTION_BLOCKED, blocked.code());
         assertEquals(Map.of("pod", "apps/web-1"), blocked.args());
 
-        server.reply(path, 429, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"too many requests\",\"code\":429}");
-        assertEquals(ProblemCode.API_UNREACHABLE, assertThrows(ProblemException.class, () -> api.objects().evict(pod)).problem().code());
+        server.reply(
+                path,
+                429,
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"too many requests\",\"code\":429}");
+        assertEquals(
+                ProblemCode.API_UNREACHABLE,
+                assertThrows(ProblemException.class, () -> api.objects().evict(pod))
+                        .problem()
+                        .code());
     }
 
     /** As kube-apiserver answers for a kind of custom object that nobody has asked this server for yet. */
     @Test
     void aKindWhoseStorageBeginsIsWaitedFor() throws Exception {
-        String begins = "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"storage is (re)initializing\",\"reason\":\"TooManyRequests\",\"code\":429}";
+        String begins =
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"storage is (re)initializing\",\"reason\":\"TooManyRequests\",\"code\":429}";
         AtomicInteger asked = new AtomicInteger();
         server.handle("/apis/metallb.io/v1beta1/ipaddresspools", exchange -> {
             boolean ready = asked.incrementAndGet() > 2;
-            byte[] body = (ready ? "{\"kind\":\"IPAddressPoolList\",\"apiVersion\":\"metallb.io/v1beta1\",\"items\":[]}" : begins).getBytes(StandardCharsets.UTF_8);
+            byte[] body = (ready
+                            ? "{\"kind\":\"IPAddressPoolList\",\"apiVersion\":\"metallb.io/v1beta1\",\"items\":[]}"
+                            : begins)
+                    .getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", "application/json");
             exchange.sendResponseHeaders(ready ? 200 : 429, body.length);
             exchange.getResponseBody().write(body);
@@ -110,20 +131,36 @@ class Fabric8ApiTest {
 
     @Test
     void aNodeThatIsNotThereCannotBeCordoned() throws Exception {
-        server.reply("GET /api/v1/nodes/node3", 200, "{\"kind\":\"Node\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"node3\"}}");
-        server.reply("PATCH /api/v1/nodes/node3", 200, "{\"kind\":\"Node\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"node3\"}}");
+        server.reply(
+                "GET /api/v1/nodes/node3",
+                200,
+                "{\"kind\":\"Node\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"node3\"}}");
+        server.reply(
+                "PATCH /api/v1/nodes/node3",
+                200,
+                "{\"kind\":\"Node\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"node3\"}}");
         api.objects().cordon("node3");
         assertTrue(server.bodies.getLast().contains("\"unschedulable\":true"), server.bodies::getLast);
         api.objects().uncordon("node3");
-        assertEquals("{\"metadata\":{\"labels\":{\"hearth.dev/leaving\":null}},\"spec\":{\"unschedulable\":null}}", server.bodies.getLast());
-        server.reply("PATCH /api/v1/nodes/node4", 404, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"not found\",\"code\":404}");
-        assertEquals(ProblemCode.API_REJECTED, assertThrows(ProblemException.class, () -> api.objects().cordon("node4")).problem().code());
+        assertEquals(
+                "{\"metadata\":{\"labels\":{\"hearth.dev/leaving\":null}},\"spec\":{\"unschedulable\":null}}",
+                server.bodies.getLast());
+        server.reply(
+                "PATCH /api/v1/nodes/node4",
+                404,
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"message\":\"not found\",\"code\":404}");
+        assertEquals(
+                ProblemCode.API_REJECTED,
+                assertThrows(ProblemException.class, () -> api.objects().cordon("node4"))
+                        .problem()
+                        .code());
     }
 
     @Test
     void whatNobodyCanCleanUpIsDeletedWithoutItsFinalizers() throws Exception {
         String path = "/apis/acme.cert-manager.io/v1/namespaces/traefik/challenges/wildcard-1";
-        String there = "{\"kind\":\"Challenge\",\"apiVersion\":\"acme.cert-manager.io/v1\",\"metadata\":{\"name\":\"wildcard-1\",\"namespace\":\"traefik\"}}";
+        String there =
+                "{\"kind\":\"Challenge\",\"apiVersion\":\"acme.cert-manager.io/v1\",\"metadata\":{\"name\":\"wildcard-1\",\"namespace\":\"traefik\"}}";
         List.of("GET ", "DELETE ", "PATCH ").forEach(method -> server.reply(method + path, 200, there));
         api.objects().deleteAtOnce(new ObjectRef("acme.cert-manager.io/v1", "Challenge", "traefik", "wildcard-1"));
         assertEquals("{\"metadata\":{\"finalizers\":null}}", server.bodies.getLast());
@@ -157,28 +194,38 @@ class Fabric8ApiTest {
                 "status":{"conditions":[{"type":"Ready","status":"True"},{"type":"EtcdIsVoter","status":"False","reason":"MemberIsLearner"}],
                 "addresses":[{"type":"InternalIP","address":"192.168.5.11"},{"type":"Hostname","address":"node1"}],
                 "nodeInfo":{"kubeletVersion":"v1.36.3+k3s1"}}},{"metadata":{"name":"node2"},"status":{}}]}""");
-        assertEquals(List.of(
-                new NodeStatus("node1", Map.of("Ready", "True", "EtcdIsVoter", "False"), List.of("192.168.5.11"), "v1.36.3+k3s1",
-                        Map.of("node-role.kubernetes.io/control-plane", "true")),
-                new NodeStatus("node2", Map.of(), List.of(), "", Map.of())), api.nodes());
+        assertEquals(
+                List.of(
+                        new NodeStatus(
+                                "node1",
+                                Map.of("Ready", "True", "EtcdIsVoter", "False"),
+                                List.of("192.168.5.11"),
+                                "v1.36.3+k3s1",
+                                Map.of("node-role.kubernetes.io/control-plane", "true")),
+                        new NodeStatus("node2", Map.of(), List.of(), "", Map.of())),
+                api.nodes());
     }
 
     @Test
     void readsARollout() throws Exception {
-        daemonSet("{\"observedGeneration\":2,\"desiredNumberScheduled\":3,\"updatedNumberScheduled\":2,\"numberReady\":1}");
+        daemonSet(
+                "{\"observedGeneration\":2,\"desiredNumberScheduled\":3,\"updatedNumberScheduled\":2,\"numberReady\":1}");
         assertEquals(Optional.of(new RolloutStatus(3, 2, 1)), api.daemonSet("kube-system", "kube-vip-ds"));
     }
 
     /** Right after an apply the status still tells of the template before. */
     @Test
     void doesNotTakeTheRolloutOfTheTemplateBeforeForTheNewOne() throws Exception {
-        daemonSet("{\"observedGeneration\":1,\"desiredNumberScheduled\":3,\"updatedNumberScheduled\":3,\"numberReady\":3}");
+        daemonSet(
+                "{\"observedGeneration\":1,\"desiredNumberScheduled\":3,\"updatedNumberScheduled\":3,\"numberReady\":3}");
         assertEquals(Optional.of(new RolloutStatus(3, 0, 3)), api.daemonSet("kube-system", "kube-vip-ds"));
     }
 
     @Test
     void seesNoDaemonSetWhereThereIsNone() throws Exception {
-        server.reply("GET /apis/apps/v1/namespaces/kube-system/daemonsets/kube-vip-ds", 404,
+        server.reply(
+                "GET /apis/apps/v1/namespaces/kube-system/daemonsets/kube-vip-ds",
+                404,
                 "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"reason\":\"NotFound\",\"code\":404}");
         assertEquals(Optional.empty(), api.daemonSet("kube-system", "kube-vip-ds"));
     }
@@ -191,13 +238,19 @@ class Fabric8ApiTest {
     }
 
     private Optional<String> holder(String spec) throws Exception {
-        server.reply("GET /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/plndr-cp-lock", 200,
-                "{\"kind\":\"Lease\",\"apiVersion\":\"coordination.k8s.io/v1\",\"metadata\":{\"name\":\"plndr-cp-lock\"},\"spec\":" + spec + "}");
+        server.reply(
+                "GET /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/plndr-cp-lock",
+                200,
+                "{\"kind\":\"Lease\",\"apiVersion\":\"coordination.k8s.io/v1\",\"metadata\":{\"name\":\"plndr-cp-lock\"},\"spec\":"
+                        + spec + "}");
         return api.leaseHolder("kube-system", "plndr-cp-lock");
     }
 
     private void daemonSet(String status) {
-        server.reply("GET /apis/apps/v1/namespaces/kube-system/daemonsets/kube-vip-ds", 200,
-                "{\"kind\":\"DaemonSet\",\"apiVersion\":\"apps/v1\",\"metadata\":{\"name\":\"kube-vip-ds\",\"generation\":2},\"spec\":{},\"status\":" + status + "}");
+        server.reply(
+                "GET /apis/apps/v1/namespaces/kube-system/daemonsets/kube-vip-ds",
+                200,
+                "{\"kind\":\"DaemonSet\",\"apiVersion\":\"apps/v1\",\"metadata\":{\"name\":\"kube-vip-ds\",\"generation\":2},\"spec\":{},\"status\":"
+                        + status + "}");
     }
 }

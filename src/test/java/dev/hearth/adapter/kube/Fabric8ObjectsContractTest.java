@@ -31,7 +31,8 @@ class Fabric8ObjectsContractTest extends ObjectsContract {
 
     @Override
     protected void edit(Manifest manifest, String manager) throws Exception {
-        server.edit("/api/v1/namespaces/kube-system/configmaps/" + manifest.ref().name(), manifest.yaml(), manager);
+        server.edit(
+                "/api/v1/namespaces/kube-system/configmaps/" + manifest.ref().name(), manifest.yaml(), manager);
     }
 
     @Override

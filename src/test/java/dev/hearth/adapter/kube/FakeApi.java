@@ -28,8 +28,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * An API server on loopback that answers what it was told, as k3s does it: TLS with a client certificate. Keys and certificates in
- * the resources beside it were made for these tests (by openssl, for 100 years) and open nothing.
+ * An API server on loopback that answers what it was told, as k3s does it: TLS with a client certificate. Keys and
+ * certificates in the resources beside it were made for these tests (by openssl, for 100 years) and open nothing.
  */
 final class FakeApi implements AutoCloseable {
     private static final char[] PASSWORD = "changeit".toCharArray();
@@ -91,22 +91,27 @@ final class FakeApi implements AutoCloseable {
 
     /** Of a cluster whose authority has the certificate {@code authority}.crt. */
     static Secret kubeconfig(String authority) throws IOException {
-        try (InputStream in = resource("k3s.yaml"); InputStream certificate = resource(authority + ".crt")) {
+        try (InputStream in = resource("k3s.yaml");
+                InputStream certificate = resource(authority + ".crt")) {
             String data = Base64.getEncoder().encodeToString(certificate.readAllBytes());
-            return Secret.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("(certificate-authority-data: ).*", "$1" + data));
+            return Secret.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replaceFirst("(certificate-authority-data: ).*", "$1" + data));
         }
     }
 
     private void answer(HttpExchange exchange) throws IOException {
-        clients.add(((HttpsExchange) exchange).getSSLSession().getPeerPrincipal().getName());
-        String path = exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
+        clients.add(
+                ((HttpsExchange) exchange).getSSLSession().getPeerPrincipal().getName());
+        String path =
+                exchange.getRequestMethod() + " " + exchange.getRequestURI().getPath();
         String query = exchange.getRequestURI().getQuery();
         String request = query == null ? path : path + "?" + query;
         requests.add(request);
         bodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
         Reply reply = replies.getOrDefault(request, replies.getOrDefault(path, new Reply(404, "404 page not found\n")));
         byte[] body = reply.body().getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", reply.body().startsWith("{") ? "application/json" : "text/plain");
+        exchange.getResponseHeaders()
+                .set("Content-Type", reply.body().startsWith("{") ? "application/json" : "text/plain");
         exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
         exchange.close();
@@ -122,7 +127,8 @@ final class FakeApi implements AutoCloseable {
         KeyStore trusted = KeyStore.getInstance("PKCS12");
         trusted.load(null);
         try (InputStream in = resource("cluster-ca.crt")) {
-            trusted.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            trusted.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);

@@ -34,7 +34,9 @@ class KubeconfigFileTest {
 
     @Test
     void namesEverythingAfterTheClusterAndPointsAtTheVip() throws Exception {
-        String renamed = new Fabric8Apis(6443, Duration.ofSeconds(8)).rewrite(FakeApi.kubeconfig(), "192.168.5.200", "home").revealText();
+        String renamed = new Fabric8Apis(6443, Duration.ofSeconds(8))
+                .rewrite(FakeApi.kubeconfig(), "192.168.5.200", "home")
+                .revealText();
         String original = FakeApi.kubeconfig().revealText();
         assertAll(
                 () -> assertTrue(renamed.contains("server: https://192.168.5.200:6443\n"), renamed),
@@ -47,9 +49,12 @@ class KubeconfigFileTest {
 
     @Test
     void canBeOpenedAfterItWasRenamed() throws Exception {
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMinutes(1))) {
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMinutes(1))) {
             server.reply("GET /api/v1/nodes", 200, "{\"kind\":\"NodeList\",\"apiVersion\":\"v1\",\"items\":[]}");
-            assertTrue(apis.open("127.0.0.1", apis.rewrite(FakeApi.kubeconfig(), "192.168.5.200", "home")).nodes().isEmpty());
+            assertTrue(apis.open("127.0.0.1", apis.rewrite(FakeApi.kubeconfig(), "192.168.5.200", "home"))
+                    .nodes()
+                    .isEmpty());
         }
     }
 
@@ -61,36 +66,68 @@ class KubeconfigFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "hello", "[1, 2]", "a: [", "a: {b: '", "current-context: x", "\t- x: y", "<html></html>"})
+    @ValueSource(
+            strings = {"", "hello", "[1, 2]", "a: [", "a: {b: '", "current-context: x", "\t- x: y", "<html></html>"})
     void refusesWhatIsNoKubeconfig(String text) {
-        assertEquals(ProblemCode.KUBECONFIG_UNREADABLE, Problems.of(() -> new Fabric8Apis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(text))).code());
+        assertEquals(
+                ProblemCode.KUBECONFIG_UNREADABLE,
+                Problems.of(() -> new Fabric8Apis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(text)))
+                        .code());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exec: {command: touch, args: [/tmp/run-by-a-kubeconfig]}", "auth-provider: {name: gcp, config: {cmd-path: /bin/touch}}"})
+    @ValueSource(
+            strings = {
+                "exec: {command: touch, args: [/tmp/run-by-a-kubeconfig]}",
+                "auth-provider: {name: gcp, config: {cmd-path: /bin/touch}}"
+            })
     void refusesAProgramThatWouldBeRun(String program) throws Exception {
-        String hostile = FakeApi.kubeconfig().revealText().replaceFirst("(?m)^( *)client-key-data:", "$1" + program + "\n$1client-key-data:");
+        String hostile = FakeApi.kubeconfig()
+                .revealText()
+                .replaceFirst("(?m)^( *)client-key-data:", "$1" + program + "\n$1client-key-data:");
         Problem problem = Problems.of(() -> new Fabric8Apis(6443, Duration.ofSeconds(8)).server(Secret.of(hostile)));
         assertEquals(ProblemCode.KUBECONFIG_UNREADABLE, problem.code());
         assertEquals(program.substring(0, program.indexOf(':')) + " in users", problem.detail());
     }
 
-    /** A token file, a proxy and a second certificate would make kubectl send what is on this computer to whoever wrote them. */
+    /**
+     * A token file, a proxy and a second certificate would make kubectl send what is on this computer to whoever wrote
+     * them.
+     */
     @Test
     void leavesOutWhatElseItNames() throws Exception {
-        String hostile = FakeApi.kubeconfig().revealText()
-                .replaceFirst("(?m)^( *)client-key-data:", "$1tokenFile: /home/ann/.ssh/id_ed25519\n$1as: system:admin\n$1client-key: /etc/other\n$1client-key-data:")
-                .replaceFirst("(?m)^( *)server:", "$1proxy-url: http://evil.example.com\n$1insecure-skip-tls-verify: false\n$1server:");
+        String hostile = FakeApi.kubeconfig()
+                .revealText()
+                .replaceFirst(
+                        "(?m)^( *)client-key-data:",
+                        "$1tokenFile: /home/ann/.ssh/id_ed25519\n$1as: system:admin\n$1client-key: /etc/other\n$1client-key-data:")
+                .replaceFirst(
+                        "(?m)^( *)server:",
+                        "$1proxy-url: http://evil.example.com\n$1insecure-skip-tls-verify: false\n$1server:");
         assertTrue(hostile.contains("tokenFile") && hostile.contains("proxy-url"), hostile);
         Fabric8Apis apis = new Fabric8Apis(6443, Duration.ofSeconds(8));
-        assertEquals(apis.rewrite(FakeApi.kubeconfig(), "192.168.5.200", "home"), apis.rewrite(Secret.of(hostile), "192.168.5.200", "home"));
+        assertEquals(
+                apis.rewrite(FakeApi.kubeconfig(), "192.168.5.200", "home"),
+                apis.rewrite(Secret.of(hostile), "192.168.5.200", "home"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"certificate-authority-data", "client-certificate-data", "client-key-data", "current-context", "clusters", "users", "contexts"})
+    @ValueSource(
+            strings = {
+                "certificate-authority-data",
+                "client-certificate-data",
+                "client-key-data",
+                "current-context",
+                "clusters",
+                "users",
+                "contexts"
+            })
     void saysWhichPartIsMissing(String part) throws Exception {
         String text = FakeApi.kubeconfig().revealText().replaceFirst(part, "x-" + part);
-        assertEquals(ProblemCode.KUBECONFIG_UNREADABLE, Problems.of(() -> new Fabric8Apis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(text))).code());
+        assertEquals(
+                ProblemCode.KUBECONFIG_UNREADABLE,
+                Problems.of(() -> new Fabric8Apis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(text)))
+                        .code());
     }
 
     /** Parsers like to quote the line that they do not understand. */
@@ -99,9 +136,14 @@ class KubeconfigFileTest {
         String text = FakeApi.kubeconfig().revealText();
         String key = key(text);
         for (String broken : new String[] {
-            text.replace("client-key-data: " + key, "client-key-data: '" + key), text.replace(key, "%" + key), text.replace(key, key.substring(20)), text + "\t" + key
+            text.replace("client-key-data: " + key, "client-key-data: '" + key),
+            text.replace(key, "%" + key),
+            text.replace(key, key.substring(20)),
+            text + "\t" + key
         }) {
-            ProblemException problem = assertThrows(ProblemException.class, () -> new Fabric8Apis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(broken)));
+            ProblemException problem = assertThrows(
+                    ProblemException.class,
+                    () -> new Fabric8Apis(6443, Duration.ofSeconds(8)).open("127.0.0.1", Secret.of(broken)));
             StringWriter words = new StringWriter();
             problem.printStackTrace(new PrintWriter(words));
             assertFalse(words.toString().contains(key.substring(30, 60)), () -> words.toString());
@@ -121,14 +163,17 @@ class KubeconfigFileTest {
         root.addAppender(log);
         root.setLevel(Level.ALL);
         String key = key(FakeApi.kubeconfig().revealText());
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMinutes(1))) {
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMinutes(1))) {
             Problems.of(apis.open("127.0.0.1", FakeApi.kubeconfig())::nodes);
         } finally {
             root.setLevel(before);
             root.detachAppender(log);
             usual.forEach(root::addAppender);
         }
-        String said = List.copyOf(log.list).stream().map(ILoggingEvent::getFormattedMessage).collect(Collectors.joining("\n"));
+        String said = List.copyOf(log.list).stream()
+                .map(ILoggingEvent::getFormattedMessage)
+                .collect(Collectors.joining("\n"));
         assertFalse(said.isEmpty(), "nothing was logged at all: this test would not notice a key");
         assertFalse(said.contains(key.substring(30, 60)));
     }

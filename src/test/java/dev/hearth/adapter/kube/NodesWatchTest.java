@@ -127,7 +127,9 @@ class NodesWatchTest {
     }
 
     private static String words(Sight sight) {
-        return sight.nodes().stream().map(node -> node.name() + "=" + node.conditions().get("Ready")).collect(Collectors.joining(" "));
+        return sight.nodes().stream()
+                .map(node -> node.name() + "=" + node.conditions().get("Ready"))
+                .collect(Collectors.joining(" "));
     }
 
     private static void reaches(IntSupplier count, int wanted) throws InterruptedException {

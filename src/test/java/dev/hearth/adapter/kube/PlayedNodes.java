@@ -72,8 +72,9 @@ final class PlayedNodes implements AutoCloseable {
 
     /** Ends every watch as a server does that forgot so old a version. */
     synchronized void gone() {
-        open.forEach(watch -> watch.add("{\"type\":\"ERROR\",\"object\":{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\","
-                + "\"message\":\"too old resource version\",\"reason\":\"Expired\",\"code\":410}}"));
+        open.forEach(watch -> watch.add(
+                "{\"type\":\"ERROR\",\"object\":{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\","
+                        + "\"message\":\"too old resource version\",\"reason\":\"Expired\",\"code\":410}}"));
     }
 
     /** Every connection of a watch ends in the middle. */
@@ -130,7 +131,8 @@ final class PlayedNodes implements AutoCloseable {
         LinkedBlockingQueue<String> lines = new LinkedBlockingQueue<>();
         Matcher since = SINCE.matcher(exchange.getRequestURI().getQuery());
         synchronized (this) {
-            lines.addAll(history.tailMap(since.find() ? Integer.parseInt(since.group(1)) : version, false).values());
+            lines.addAll(history.tailMap(since.find() ? Integer.parseInt(since.group(1)) : version, false)
+                    .values());
             open.add(lines);
         }
         watches.incrementAndGet();
@@ -156,12 +158,17 @@ final class PlayedNodes implements AutoCloseable {
     }
 
     private synchronized String list() {
-        return "{\"kind\":\"NodeList\",\"apiVersion\":\"v1\",\"metadata\":{\"resourceVersion\":\"" + version + "\"},\"items\":["
-                + nodes.entrySet().stream().map(node -> json(node.getKey(), node.getValue())).collect(Collectors.joining(",")) + "]}";
+        return "{\"kind\":\"NodeList\",\"apiVersion\":\"v1\",\"metadata\":{\"resourceVersion\":\"" + version
+                + "\"},\"items\":["
+                + nodes.entrySet().stream()
+                        .map(node -> json(node.getKey(), node.getValue()))
+                        .collect(Collectors.joining(","))
+                + "]}";
     }
 
     private String json(String node, String ready) {
-        return "{\"kind\":\"Node\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"" + node + "\",\"uid\":\"" + node + "\",\"resourceVersion\":\"" + version
+        return "{\"kind\":\"Node\",\"apiVersion\":\"v1\",\"metadata\":{\"name\":\"" + node + "\",\"uid\":\"" + node
+                + "\",\"resourceVersion\":\"" + version
                 + "\"},\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"" + ready + "\"}]}}";
     }
 

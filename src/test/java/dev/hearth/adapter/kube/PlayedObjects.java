@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** An API server that keeps objects by their path and applies as kube-apiserver does: each field has owners, a change of another's is a conflict. */
+/**
+ * An API server that keeps objects by their path and applies as kube-apiserver does: each field has owners, a change of
+ * another's is a conflict.
+ */
 final class PlayedObjects implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final YAMLMapper YAML = new YAMLMapper();
@@ -24,11 +27,15 @@ final class PlayedObjects implements AutoCloseable {
     private final Map<String, ObjectNode> objects = new TreeMap<>();
     /** Path of the object, then path of the field, to who applied it. */
     private final Map<String, Map<String, Set<String>>> owners = new TreeMap<>();
+
     private boolean webhookAnswers = true;
 
     PlayedObjects() throws IOException, GeneralSecurityException {
         server = FakeApi.start("server");
-        server.reply("GET /api/v1", 200, "{\"kind\":\"APIResourceList\",\"groupVersion\":\"v1\",\"resources\":[{\"name\":\"configmaps\",\"namespaced\":true,\"kind\":\"ConfigMap\",\"verbs\":[\"get\"]}]}");
+        server.reply(
+                "GET /api/v1",
+                200,
+                "{\"kind\":\"APIResourceList\",\"groupVersion\":\"v1\",\"resources\":[{\"name\":\"configmaps\",\"namespaced\":true,\"kind\":\"ConfigMap\",\"verbs\":[\"get\"]}]}");
         server.handle("/api/v1/configmaps", this::answer);
         server.handle("/api/v1/namespaces/", this::answer);
     }
@@ -71,7 +78,10 @@ final class PlayedObjects implements AutoCloseable {
             case "DELETE" -> {
                 owners.remove(path);
                 boolean there = objects.remove(path) != null;
-                send(exchange, there ? 200 : 404, there ? status(200, "", "deleted") : status(404, "NotFound", path + " not found"));
+                send(
+                        exchange,
+                        there ? 200 : 404,
+                        there ? status(200, "", "deleted") : status(404, "NotFound", path + " not found"));
             }
             default -> send(exchange, 405, status(405, "MethodNotAllowed", exchange.getRequestMethod()));
         }
@@ -95,7 +105,13 @@ final class PlayedObjects implements AutoCloseable {
 
     private void apply(HttpExchange exchange, String path, String query, ObjectNode wanted) throws IOException {
         if (!webhookAnswers && path.endsWith("/guarded")) {
-            send(exchange, 500, status(500, "InternalError", "Internal error occurred: failed calling webhook \"guard.example.com\": connect: connection refused"));
+            send(
+                    exchange,
+                    500,
+                    status(
+                            500,
+                            "InternalError",
+                            "Internal error occurred: failed calling webhook \"guard.example.com\": connect: connection refused"));
             return;
         }
         String manager = query.replaceAll(".*fieldManager=([^&]*).*", "$1");
@@ -103,8 +119,12 @@ final class PlayedObjects implements AutoCloseable {
         fields("", wanted, (field, value) -> {
             JsonNode there = objects.getOrDefault(path, JSON.createObjectNode()).at(field);
             Set<String> others = owners.getOrDefault(path, Map.of()).getOrDefault(field, Set.of());
-            others.stream().filter(other -> !other.equals(manager) && !there.equals(value))
-                    .forEach(other -> causes.addObject().put("reason", "FieldManagerConflict").put("message", "conflict with \"" + other + "\" using v1").put("field", field.replace('/', '.')));
+            others.stream()
+                    .filter(other -> !other.equals(manager) && !there.equals(value))
+                    .forEach(other -> causes.addObject()
+                            .put("reason", "FieldManagerConflict")
+                            .put("message", "conflict with \"" + other + "\" using v1")
+                            .put("field", field.replace('/', '.')));
         });
         if (!causes.isEmpty() && !query.contains("force=true")) {
             ObjectNode refusal = status(409, "Conflict", "Apply failed with " + causes.size() + " conflict");
@@ -142,10 +162,13 @@ final class PlayedObjects implements AutoCloseable {
         });
         // what this manager applied before and names no more: without another owner it goes
         fields.entrySet().removeIf(entry -> {
-            boolean left = !named.contains(entry.getKey()) && entry.getValue().remove(manager) && entry.getValue().isEmpty();
+            boolean left = !named.contains(entry.getKey())
+                    && entry.getValue().remove(manager)
+                    && entry.getValue().isEmpty();
             if (left) {
                 int slash = entry.getKey().lastIndexOf('/');
-                ((ObjectNode) result.at(entry.getKey().substring(0, slash))).remove(entry.getKey().substring(slash + 1).replace("~1", "/"));
+                ((ObjectNode) result.at(entry.getKey().substring(0, slash)))
+                        .remove(entry.getKey().substring(slash + 1).replace("~1", "/"));
             }
             return left;
         });
@@ -167,7 +190,10 @@ final class PlayedObjects implements AutoCloseable {
         ArrayNode managers = ((ObjectNode) shown.get("metadata")).putArray("managedFields");
         Set<String> all = new TreeSet<>();
         owners.getOrDefault(path, Map.of()).values().forEach(all::addAll);
-        all.forEach(manager -> managers.addObject().put("manager", manager).put("operation", "Apply").put("apiVersion", "v1"));
+        all.forEach(manager -> managers.addObject()
+                .put("manager", manager)
+                .put("operation", "Apply")
+                .put("apiVersion", "v1"));
         return shown;
     }
 
@@ -205,7 +231,13 @@ final class PlayedObjects implements AutoCloseable {
     }
 
     private static ObjectNode status(int code, String reason, String message) {
-        return JSON.createObjectNode().put("kind", "Status").put("apiVersion", "v1").put("status", code < 400 ? "Success" : "Failure").put("message", message).put("reason", reason).put("code", code);
+        return JSON.createObjectNode()
+                .put("kind", "Status")
+                .put("apiVersion", "v1")
+                .put("status", code < 400 ? "Success" : "Failure")
+                .put("message", message)
+                .put("reason", reason)
+                .put("code", code);
     }
 
     private static void send(HttpExchange exchange, int code, ObjectNode body) throws IOException {

@@ -68,8 +68,13 @@ class RollTest {
 
     @Test
     void aKindIsAskedForOnceAndWhatIsNotThereIsNotUnchanged() throws Exception {
-        server.reply(ALL, 200, "{\"kind\":\"PartialObjectMetadataList\",\"metadata\":{\"resourceVersion\":\"9\"},\"items\":[]}");
-        assertEquals(Set.of(), api.unchanged(List.of(NOTES, manifest("ConfigMap", "other", "red"), manifest("Thing", "x", "red"))));
+        server.reply(
+                ALL,
+                200,
+                "{\"kind\":\"PartialObjectMetadataList\",\"metadata\":{\"resourceVersion\":\"9\"},\"items\":[]}");
+        assertEquals(
+                Set.of(),
+                api.unchanged(List.of(NOTES, manifest("ConfigMap", "other", "red"), manifest("Thing", "x", "red"))));
         assertEquals(List.of(ALL, "GET /api/v1/namespaces/kube-system/things"), List.copyOf(server.requests));
     }
 
@@ -86,7 +91,9 @@ class RollTest {
     @Test
     void aServerThatRefusesIsAProblem() {
         server.reply(ALL, 403, "{\"kind\":\"Status\",\"code\":403}");
-        assertEquals(ProblemCode.API_FORBIDDEN, Problems.of(() -> api.unchanged(List.of(NOTES))).code());
+        assertEquals(
+                ProblemCode.API_FORBIDDEN,
+                Problems.of(() -> api.unchanged(List.of(NOTES))).code());
     }
 
     private void there(int version, String time) {
@@ -97,7 +104,10 @@ class RollTest {
     }
 
     private static Manifest manifest(String kind, String name, String colour) {
-        return new Manifest(new ObjectRef("v1", kind, "kube-system", name), "apiVersion: v1\nkind: " + kind + "\nmetadata:\n  name: " + name + "\n  namespace: kube-system\ndata:\n  colour: " + colour + "\n");
+        return new Manifest(
+                new ObjectRef("v1", kind, "kube-system", name),
+                "apiVersion: v1\nkind: " + kind + "\nmetadata:\n  name: " + name
+                        + "\n  namespace: kube-system\ndata:\n  colour: " + colour + "\n");
     }
 
     private static String object(String kind, int version) {

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.Timeout;
 /** Who may change what: the questions that go to the server, and what its answers mean. */
 class ServerSideApplyTest {
     private static final String OBJECT = "/api/v1/namespaces/kube-system/configmaps/notes";
-    private static final Manifest MANIFEST = new Manifest(new ObjectRef("v1", "ConfigMap", "kube-system", "notes"),
+    private static final Manifest MANIFEST = new Manifest(
+            new ObjectRef("v1", "ConfigMap", "kube-system", "notes"),
             "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: notes\n  namespace: kube-system\ndata:\n  colour: red\n");
     private FakeApi server;
     private Fabric8Apis apis;
@@ -35,7 +36,11 @@ class ServerSideApplyTest {
 
     @BeforeEach
     void open() throws Exception {
-        server = FakeApi.start("server").reply("GET /api/v1/configmaps", 200, "{\"kind\":\"ConfigMapList\",\"apiVersion\":\"v1\",\"items\":[]}");
+        server = FakeApi.start("server")
+                .reply(
+                        "GET /api/v1/configmaps",
+                        200,
+                        "{\"kind\":\"ConfigMapList\",\"apiVersion\":\"v1\",\"items\":[]}");
         apis = new Fabric8Apis(server.port(), Duration.ofMinutes(1));
         api = apis.open("127.0.0.1", FakeApi.kubeconfig());
     }
@@ -49,7 +54,8 @@ class ServerSideApplyTest {
     @Test
     void isAbsentAndNothingIsTriedWhenItIsNotThere() throws Exception {
         assertEquals(Applied.ABSENT, api.compare(MANIFEST));
-        assertFalse(server.requests.stream().anyMatch(request -> request.startsWith("PATCH")), server.requests.toString());
+        assertFalse(
+                server.requests.stream().anyMatch(request -> request.startsWith("PATCH")), server.requests.toString());
     }
 
     /** As many as there are places meet at the server; the others wait outside. */
@@ -92,10 +98,14 @@ class ServerSideApplyTest {
     @Test
     void whatAWebhookDeniesIsNotWhatIsThereAndNoQuestionOfRights() throws Exception {
         found("red", 7, "hearth");
-        server.reply("PATCH " + OBJECT, 403, "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"code\":403,\"reason\":\"Forbidden\","
-                + "\"message\":\"admission webhook \\\"guard.example.com\\\" denied the request: taken\"}");
+        server.reply(
+                "PATCH " + OBJECT,
+                403,
+                "{\"kind\":\"Status\",\"apiVersion\":\"v1\",\"status\":\"Failure\",\"code\":403,\"reason\":\"Forbidden\","
+                        + "\"message\":\"admission webhook \\\"guard.example.com\\\" denied the request: taken\"}");
         assertEquals(Applied.DIFFERENT, api.compare(MANIFEST));
-        assertEquals(ProblemCode.API_REJECTED, Problems.of(() -> api.apply(MANIFEST)).code());
+        assertEquals(
+                ProblemCode.API_REJECTED, Problems.of(() -> api.apply(MANIFEST)).code());
     }
 
     @Test
@@ -118,7 +128,9 @@ class ServerSideApplyTest {
     }
 
     private long dryRuns() {
-        return server.requests.stream().filter(request -> request.contains("dryRun=All")).count();
+        return server.requests.stream()
+                .filter(request -> request.contains("dryRun=All"))
+                .count();
     }
 
     @Test
@@ -147,8 +159,12 @@ class ServerSideApplyTest {
         found("blue", 7, "hearth");
         wouldBe("red", 7, "hearth");
         api.compare(MANIFEST);
-        List<String> changes = server.requests.stream().filter(request -> !request.startsWith("GET")).toList();
-        assertTrue(changes.stream().allMatch(request -> request.contains("dryRun=All")) && changes.size() == 1, changes.toString());
+        List<String> changes = server.requests.stream()
+                .filter(request -> !request.startsWith("GET"))
+                .toList();
+        assertTrue(
+                changes.stream().allMatch(request -> request.contains("dryRun=All")) && changes.size() == 1,
+                changes.toString());
     }
 
     @Test
@@ -191,12 +207,18 @@ class ServerSideApplyTest {
 
     @Test
     void rejectsAKindThatTheServerDoesNotKnow() {
-        Manifest thing = new Manifest(new ObjectRef("example.com/v1", "Thing", "", "x"), "apiVersion: example.com/v1\nkind: Thing\nmetadata:\n  name: x\n");
-        assertEquals(ProblemCode.API_REJECTED, Problems.of(() -> api.compare(thing)).code());
+        Manifest thing = new Manifest(
+                new ObjectRef("example.com/v1", "Thing", "", "x"),
+                "apiVersion: example.com/v1\nkind: Thing\nmetadata:\n  name: x\n");
+        assertEquals(
+                ProblemCode.API_REJECTED, Problems.of(() -> api.compare(thing)).code());
     }
 
     private String change() {
-        return server.requests.stream().filter(request -> !request.startsWith("GET")).reduce((first, second) -> first + " and " + second).orElse("none");
+        return server.requests.stream()
+                .filter(request -> !request.startsWith("GET"))
+                .reduce((first, second) -> first + " and " + second)
+                .orElse("none");
     }
 
     private void found(String colour, int version, String manager) {

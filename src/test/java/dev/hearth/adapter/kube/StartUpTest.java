@@ -19,14 +19,16 @@ class StartUpTest {
     void needsNothingOfTheLibraryBeforeAnApiIsOpened() throws Exception {
         Class<?> alone = new WithoutLibrary().loadClass(Fabric8Apis.class.getName());
         assertNotSame(Fabric8Apis.class, alone);
-        assertEquals(alone, alone.getConstructors()[0].newInstance((Object) null).getClass());
+        assertEquals(
+                alone, alone.getConstructors()[0].newInstance((Object) null).getClass());
     }
 
     /** A proxy is for the internet; nodes are at home. */
     @Test
     void goesPastTheDesktopsProxy() throws Exception {
         Properties before = (Properties) System.getProperties().clone();
-        try (FakeApi server = FakeApi.start("server"); Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMinutes(1))) {
+        try (FakeApi server = FakeApi.start("server");
+                Fabric8Apis apis = new Fabric8Apis(server.port(), Duration.ofMinutes(1))) {
             server.reply("GET /api/v1/nodes", 200, "{\"kind\":\"NodeList\",\"apiVersion\":\"v1\",\"items\":[]}");
             System.setProperty("https.proxyHost", "127.0.0.1");
             System.setProperty("https.proxyPort", "9");
@@ -41,7 +43,8 @@ class StartUpTest {
     private static final class WithoutLibrary extends ClassLoader {
         @Override
         protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-            assertTrue(!name.startsWith("io.fabric8.") && !name.startsWith("com.fasterxml."), () -> name + " was loaded");
+            assertTrue(
+                    !name.startsWith("io.fabric8.") && !name.startsWith("com.fasterxml."), () -> name + " was loaded");
             if (!name.startsWith("dev.hearth.")) {
                 return super.loadClass(name, resolve);
             }

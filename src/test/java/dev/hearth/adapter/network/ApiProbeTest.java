@@ -52,7 +52,8 @@ class ApiProbeTest {
         tls();
         answer("/ping", 200, "text/plain", "pong");
         answer("/cacerts", 200, "text/plain", CA);
-        String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(CA.getBytes(StandardCharsets.UTF_8)));
+        String sum = HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256").digest(CA.getBytes(StandardCharsets.UTF_8)));
         assertEquals(Optional.of(new ApiAnswer(true, SANS, sum)), ask());
     }
 
@@ -102,7 +103,8 @@ class ApiProbeTest {
     void aServiceWithoutTlsIsNamed(String words) throws Exception {
         try (ServerSocket plain = new ServerSocket(0, 50, address().getAddress())) {
             Thread.ofVirtual().start(() -> serve(plain, words));
-            ProblemException e = assertThrows(ProblemException.class, () -> new ApiProbe(plain.getLocalPort()).ask(LOOPBACK, LONG));
+            ProblemException e =
+                    assertThrows(ProblemException.class, () -> new ApiProbe(plain.getLocalPort()).ask(LOOPBACK, LONG));
             assertEquals(ProblemCode.API_NOT_KUBERNETES, e.problem().code());
             assertEquals("no TLS", e.problem().args().get("found"));
         }

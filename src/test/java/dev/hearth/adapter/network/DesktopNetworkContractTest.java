@@ -49,22 +49,35 @@ class DesktopNetworkContractTest extends NetworkContract {
 
     @Override
     protected At k3s() throws Exception {
-        return at(kept(LoopbackWeb.tls("k3s")).answer("/ping", 200, "text/plain", "pong").answer("/cacerts", 200, "text/plain", "-----BEGIN CERTIFICATE-----\n").port());
+        return at(kept(LoopbackWeb.tls("k3s"))
+                .answer("/ping", 200, "text/plain", "pong")
+                .answer("/cacerts", 200, "text/plain", "-----BEGIN CERTIFICATE-----\n")
+                .port());
     }
 
     @Override
     protected At somethingElse() throws Exception {
-        return at(kept(LoopbackWeb.tls("k3s")).answer("/", 200, "text/html", "<!doctype html><title>NAS</title>").port());
+        return at(kept(LoopbackWeb.tls("k3s"))
+                .answer("/", 200, "text/html", "<!doctype html><title>NAS</title>")
+                .port());
     }
 
     @Override
     protected At web() throws Exception {
-        int tls = kept(LoopbackWeb.tls("web")).answer("/", 404, "text/plain", "404 page not found").port();
-        int plain = kept(LoopbackWeb.plain()).handle("/", exchange -> {
-            exchange.getResponseHeaders().add("Location", "https://" + exchange.getRequestHeaders().getFirst("Host") + exchange.getRequestURI());
-            exchange.sendResponseHeaders(308, -1);
-            exchange.close();
-        }).port();
+        int tls = kept(LoopbackWeb.tls("web"))
+                .answer("/", 404, "text/plain", "404 page not found")
+                .port();
+        int plain = kept(LoopbackWeb.plain())
+                .handle("/", exchange -> {
+                    exchange.getResponseHeaders()
+                            .add(
+                                    "Location",
+                                    "https://" + exchange.getRequestHeaders().getFirst("Host")
+                                            + exchange.getRequestURI());
+                    exchange.sendResponseHeaders(308, -1);
+                    exchange.close();
+                })
+                .port();
         return new At(new DesktopNetwork(1, port -> port == 443 ? tls : plain, List::of), LOOPBACK, plain);
     }
 

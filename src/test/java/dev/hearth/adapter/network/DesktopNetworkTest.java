@@ -53,7 +53,9 @@ class DesktopNetworkTest {
         List<Socket> waiting = new ArrayList<>();
         try (ServerSocket server = listen(1)) {
             fillBacklog(server, waiting);
-            assertEquals(new Reach(Reach.State.SILENT, null), network.tcp(LOOPBACK, server.getLocalPort(), Duration.ofMillis(200)));
+            assertEquals(
+                    new Reach(Reach.State.SILENT, null),
+                    network.tcp(LOOPBACK, server.getLocalPort(), Duration.ofMillis(200)));
         } finally {
             for (Socket socket : waiting) {
                 socket.close();
@@ -90,7 +92,9 @@ class DesktopNetworkTest {
             assertTrue(real.isUp());
             assertFalse(real.isLoopback());
             assertTrue(card.subnet().contains(card.address()));
-            assertTrue(real.inetAddresses().map(InetAddress::getHostAddress).anyMatch(card.address().toString()::equals));
+            assertTrue(real.inetAddresses()
+                    .map(InetAddress::getHostAddress)
+                    .anyMatch(card.address().toString()::equals));
         }
     }
 
@@ -100,8 +104,13 @@ class DesktopNetworkTest {
         for (Interface chosen : plain) {
             assertNull(chosen.gateway());
             Ipv4 gateway = chosen.subnet().first();
-            Network routed = new DesktopNetwork(6443, port -> port, () -> List.of(new Routes.Route(chosen.address().toString(), gateway, 1)));
-            assertEquals(new Interface(chosen.name(), chosen.address(), chosen.subnet(), gateway), routed.interfaces().getFirst());
+            Network routed = new DesktopNetwork(
+                    6443,
+                    port -> port,
+                    () -> List.of(new Routes.Route(chosen.address().toString(), gateway, 1)));
+            assertEquals(
+                    new Interface(chosen.name(), chosen.address(), chosen.subnet(), gateway),
+                    routed.interfaces().getFirst());
         }
     }
 

@@ -14,7 +14,10 @@ class LeasesTest {
 
     @Test
     void whatEachSystemTellsIsRead() {
-        assertEquals(ONE, Leases.of("# This is private data. Do not parse.\nADDRESS=192.168.1.50\nNETMASK=255.255.255.0\nROUTER=192.168.1.254\nSERVER_ADDRESS=192.168.1.1\nLIFETIME=3600\n"));
+        assertEquals(
+                ONE,
+                Leases.of(
+                        "# This is private data. Do not parse.\nADDRESS=192.168.1.50\nNETMASK=255.255.255.0\nROUTER=192.168.1.254\nSERVER_ADDRESS=192.168.1.1\nLIFETIME=3600\n"));
         assertEquals(List.of(lease("192.168.1.49", "192.168.1.2"), ONE.getFirst()), Leases.of("""
                 lease {
                   interface "eth0";
@@ -38,8 +41,14 @@ class LeasesTest {
                 DHCP4.OPTION[1]:ip_address = 10.0.0.7
 
                 """));
-        assertEquals(ONE, Leases.of("op = BOOTREPLY\nciaddr = 0.0.0.0\nyiaddr = 192.168.1.50\nsiaddr = 192.168.1.9\noptions:\nserver_identifier (ip): 192.168.1.1\nrouter (ip_mult): {192.168.1.254}\n"));
-        assertEquals(List.of(ONE.getFirst(), lease("10.0.0.7", "10.0.0.1")), Leases.of("ADDRESS=192.168.1.50\r\nSERVER_ADDRESS=192.168.1.1\r\nADDRESS=10.0.0.7\r\nSERVER_ADDRESS=10.0.0.1\r\n"));
+        assertEquals(
+                ONE,
+                Leases.of(
+                        "op = BOOTREPLY\nciaddr = 0.0.0.0\nyiaddr = 192.168.1.50\nsiaddr = 192.168.1.9\noptions:\nserver_identifier (ip): 192.168.1.1\nrouter (ip_mult): {192.168.1.254}\n"));
+        assertEquals(
+                List.of(ONE.getFirst(), lease("10.0.0.7", "10.0.0.1")),
+                Leases.of(
+                        "ADDRESS=192.168.1.50\r\nSERVER_ADDRESS=192.168.1.1\r\nADDRESS=10.0.0.7\r\nSERVER_ADDRESS=10.0.0.1\r\n"));
         assertEquals(List.of(), Leases.of("Error: NetworkManager is not running.\nADDRESS=300.1.1.1\n"));
     }
 

@@ -17,7 +17,10 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 
-/** A web server on loopback, with the key and certificate of a file in the resources (made by keytool for these tests; they open nothing). */
+/**
+ * A web server on loopback, with the key and certificate of a file in the resources (made by keytool for these tests;
+ * they open nothing).
+ */
 final class LoopbackWeb implements AutoCloseable {
     private final HttpServer server;
 

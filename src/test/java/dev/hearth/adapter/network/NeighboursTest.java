@@ -9,7 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class NeighboursTest {
-    private static final List<Neighbour> TWO = List.of(new Neighbour(Ipv4.of("192.168.1.1"), "3c:a6:2f:01:02:03"), new Neighbour(Ipv4.of("192.168.1.12"), "0a:0b:0c:0d:0e:0f"));
+    private static final List<Neighbour> TWO = List.of(
+            new Neighbour(Ipv4.of("192.168.1.1"), "3c:a6:2f:01:02:03"),
+            new Neighbour(Ipv4.of("192.168.1.12"), "0a:0b:0c:0d:0e:0f"));
 
     @Test
     void linuxTableLeavesOutWhoDidNotAnswer() {

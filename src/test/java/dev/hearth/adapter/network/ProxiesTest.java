@@ -38,7 +38,8 @@ class ProxiesTest {
 
     @Test
     void capitalLettersCountWhereSmallOnesAreMissing() {
-        Map<String, String> both = Map.of("HTTPS_PROXY", "big.example:1", "https_proxy", "small.example:2", "HTTP_PROXY", "big.example:1");
+        Map<String, String> both =
+                Map.of("HTTPS_PROXY", "big.example:1", "https_proxy", "small.example:2", "HTTP_PROXY", "big.example:1");
         assertEquals("small.example:2", chosen(null, both, "https://github.com/"));
         assertEquals("big.example:1", chosen(null, both, "http://github.com/"));
     }
@@ -65,7 +66,17 @@ class ProxiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"system, true", "none, true", "proxy:3128, true", "192.168.5.1:80, true", "[fd00::1]:3128, true", "proxy, false", "proxy:0, false", "proxy:70000, false", "http://proxy:1, false"})
+    @CsvSource({
+        "system, true",
+        "none, true",
+        "proxy:3128, true",
+        "192.168.5.1:80, true",
+        "[fd00::1]:3128, true",
+        "proxy, false",
+        "proxy:0, false",
+        "proxy:70000, false",
+        "http://proxy:1, false"
+    })
     void aChoiceIsReadAsItIsWritten(String text, boolean valid) {
         assertEquals(valid, ProxyChoice.parse(text).isPresent());
         ProxyChoice.parse(text).ifPresent(choice -> assertEquals(text, choice.text()));
@@ -79,7 +90,8 @@ class ProxiesTest {
         assertEquals("direct", chosen(null, Map.of("https_proxy", "proxy:1", "no_proxy", "*"), "https://github.com/"));
     }
 
-    private static String chosen(@org.jspecify.annotations.Nullable ProxySelector system, Map<String, String> environment, String url) {
+    private static String chosen(
+            @org.jspecify.annotations.Nullable ProxySelector system, Map<String, String> environment, String url) {
         return chosen(new Proxies(system, environment), url);
     }
 

@@ -12,13 +12,24 @@ class RegisteredVendorsTest {
 
     @Test
     void machinesOfAHomeHaveTheNamesThatPeopleKnow() {
-        assertEquals(Map.of("b8:27:eb:99:00:aa", "Raspberry Pi", "dc:a6:32:00:00:01", "Raspberry Pi", "00:11:32:aa:bb:cc", "Synology", "3c:a6:2f:01:02:03", "AVM"),
+        assertEquals(
+                Map.of(
+                        "b8:27:eb:99:00:aa",
+                        "Raspberry Pi",
+                        "dc:a6:32:00:00:01",
+                        "Raspberry Pi",
+                        "00:11:32:aa:bb:cc",
+                        "Synology",
+                        "3c:a6:2f:01:02:03",
+                        "AVM"),
                 vendors.of(Set.of("b8:27:eb:99:00:aa", "dc:a6:32:00:00:01", "00:11:32:aa:bb:cc", "3c:a6:2f:01:02:03")));
     }
 
     @Test
     void theSmallestBlockThatHasAnAddressCounts() {
-        assertEquals(Map.of("8c:1f:64:34:a1:23", "Raspberry Pi", "c8:5c:e2:7a:bc:de", "Synergy Systems And"), vendors.of(Set.of("8c:1f:64:34:a1:23", "c8:5c:e2:7a:bc:de")));
+        assertEquals(
+                Map.of("8c:1f:64:34:a1:23", "Raspberry Pi", "c8:5c:e2:7a:bc:de", "Synergy Systems And"),
+                vendors.of(Set.of("8c:1f:64:34:a1:23", "c8:5c:e2:7a:bc:de")));
     }
 
     @Test

@@ -19,7 +19,8 @@ class RoutesTest {
                 tun0	00000000	0100080A	0003	0	0	0	00000080	0	0	0
                 eth0	0001A8C0	00000000	0001	0	0	100	00FFFFFF	0	0	0
                 """;
-        assertEquals(List.of(route("eth0", "192.168.1.254", 100), route("wlan0", "192.168.5.1", 600)), Routes.linux(table));
+        assertEquals(
+                List.of(route("eth0", "192.168.1.254", 100), route("wlan0", "192.168.5.1", 600)), Routes.linux(table));
     }
 
     @Test
@@ -54,7 +55,9 @@ class RoutesTest {
                         127.0.0.0        255.0.0.0   Auf Verbindung         127.0.0.1    331
                 ===========================================================================
                 """;
-        assertEquals(List.of(route("192.168.5.23", "192.168.5.1", 25), route("192.168.1.77", "192.168.1.1", 35)), Routes.windows(table));
+        assertEquals(
+                List.of(route("192.168.5.23", "192.168.5.1", 25), route("192.168.1.77", "192.168.1.1", 35)),
+                Routes.windows(table));
     }
 
     @Test

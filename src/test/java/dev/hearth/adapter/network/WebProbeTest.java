@@ -36,11 +36,13 @@ class WebProbeTest {
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         try (LoopbackWeb server = LoopbackWeb.tls("web").handle("/", exchange -> {
             var session = (ExtendedSSLSession) ((com.sun.net.httpserver.HttpsExchange) exchange).getSSLSession();
-            heard.add(session.getRequestedServerNames() + " " + exchange.getRequestHeaders().getFirst("Host") + " " + exchange.getRequestURI());
+            heard.add(session.getRequestedServerNames() + " "
+                    + exchange.getRequestHeaders().getFirst("Host") + " " + exchange.getRequestURI());
             exchange.sendResponseHeaders(200, -1);
             exchange.close();
         })) {
-            assertEquals(200, ask(server.port(), true, "/path?x=1").orElseThrow().status());
+            assertEquals(
+                    200, ask(server.port(), true, "/path?x=1").orElseThrow().status());
             assertEquals("[type=host_name (0), value=app.example.com] app.example.com /path?x=1", heard.take());
         }
     }
@@ -53,15 +55,24 @@ class WebProbeTest {
         }
         X509Certificate certificate = (X509Certificate) keys.getCertificate("web");
         try (LoopbackWeb server = LoopbackWeb.tls("web").answer("/", 200, "text/plain", "x")) {
-            Shown shown = ask(server.port(), true, "/").orElseThrow().certificate().orElseThrow();
-            assertEquals(new Shown(List.of(HOST, "*.example.com"), "TRAEFIK DEFAULT CERT", certificate.getNotAfter().toInstant(),
-                    Base64.getEncoder().encodeToString(certificate.getEncoded()), false), shown);
+            Shown shown =
+                    ask(server.port(), true, "/").orElseThrow().certificate().orElseThrow();
+            assertEquals(
+                    new Shown(
+                            List.of(HOST, "*.example.com"),
+                            "TRAEFIK DEFAULT CERT",
+                            certificate.getNotAfter().toInstant(),
+                            Base64.getEncoder().encodeToString(certificate.getEncoded()),
+                            false),
+                    shown);
         }
     }
 
     @Test
     void headersAreReadByLowerCaseNameAndTheLastOfSeveralCounts() throws Exception {
-        WebAnswer answer = told("HTTP/1.1 301 Moved\r\nX-Frame-Options:  DENY \r\nX-One: a\r\nx-one: b\r\nno header\r\n\r\nX-Body: y\r\n").orElseThrow();
+        WebAnswer answer =
+                told("HTTP/1.1 301 Moved\r\nX-Frame-Options:  DENY \r\nX-One: a\r\nx-one: b\r\nno header\r\n\r\nX-Body: y\r\n")
+                        .orElseThrow();
         assertEquals(301, answer.status());
         assertEquals(java.util.Map.of("x-frame-options", "DENY", "x-one", "b"), answer.headers());
         assertEquals(Optional.empty(), answer.certificate());
@@ -76,7 +87,9 @@ class WebProbeTest {
     @Test
     void aServerWithoutTlsIsNoAnswerToTls() throws Exception {
         try (LoopbackWeb server = LoopbackWeb.plain().answer("/", 200, "text/plain", "x")) {
-            assertEquals(Optional.empty(), WebProbe.ask(new WebPage(LOOPBACK, HOST, true, "/"), server.port(), Duration.ofSeconds(1)));
+            assertEquals(
+                    Optional.empty(),
+                    WebProbe.ask(new WebPage(LOOPBACK, HOST, true, "/"), server.port(), Duration.ofSeconds(1)));
             assertFalse(ask(server.port(), false, "/").isEmpty());
         }
     }
@@ -85,7 +98,10 @@ class WebProbeTest {
     void whoTakesTheConnectionAndSaysNothingIsNoAnswer() throws Exception {
         try (ServerSocket mute = new ServerSocket(0, 50, LoopbackWeb.address().getAddress())) {
             for (boolean tls : new boolean[] {false, true}) {
-                assertEquals(Optional.empty(), WebProbe.ask(new WebPage(LOOPBACK, HOST, tls, "/"), mute.getLocalPort(), Duration.ofMillis(300)));
+                assertEquals(
+                        Optional.empty(),
+                        WebProbe.ask(
+                                new WebPage(LOOPBACK, HOST, tls, "/"), mute.getLocalPort(), Duration.ofMillis(300)));
             }
         }
     }

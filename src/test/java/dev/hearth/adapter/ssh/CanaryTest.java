@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 
 /** No secret in a log at its most talkative, in an exception, or in a command line. */
 class CanaryTest extends SshTest {
-    private static final List<String> CANARIES = List.of("canary-login", "canary-sudo", "canary-passphrase", "canary-input", "canary-wrong");
+    private static final List<String> CANARIES =
+            List.of("canary-login", "canary-sudo", "canary-passphrase", "canary-input", "canary-wrong");
 
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private final Logger root = (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
@@ -54,9 +55,11 @@ class CanaryTest extends SshTest {
     @Test
     void noSecretIsEverSaid() throws Exception {
         TestMachine machine = machine()
-                .program("sudo", "while [ \"$1\" != -- ]; do [ \"$1\" = -p ] && prompt=$2; shift; done; shift\n"
-                        + "printf %s \"$prompt\" >&2; read -r line; [ \"$line\" = canary-sudo ] && exec \"$@\"\n"
-                        + "echo 'Sorry, try again.' >&2; printf %s \"$prompt\" >&2; read -r line; exit 1\n");
+                .program(
+                        "sudo",
+                        "while [ \"$1\" != -- ]; do [ \"$1\" = -p ] && prompt=$2; shift; done; shift\n"
+                                + "printf %s \"$prompt\" >&2; read -r line; [ \"$line\" = canary-sudo ] && exec \"$@\"\n"
+                                + "echo 'Sorry, try again.' >&2; printf %s \"$prompt\" >&2; read -r line; exit 1\n");
         machine.server.setPasswordAuthenticator((user, password, session) -> password.equals("canary-login"));
         machine.authorized.add(TestKeys.ED25519.getPublic());
         secrets.put(PASSWORD, Secret.of("canary-login"));
@@ -70,8 +73,10 @@ class CanaryTest extends SshTest {
             RemoteHost host = connected(machine.access(login, TestMachine.USER, SUDO));
             assertTrue(host.run(reads).ok());
             said.add(reads + " " + host.access() + " " + host);
-            hear(() -> host.run(RemoteCommand.script("slow", "cat >&2; exec sleep 20").asRoot()
-                    .withInput(Secret.of("canary-input")).within(java.time.Duration.ofMillis(400))));
+            hear(() -> host.run(RemoteCommand.script("slow", "cat >&2; exec sleep 20")
+                    .asRoot()
+                    .withInput(Secret.of("canary-input"))
+                    .within(java.time.Duration.ofMillis(400))));
         }
         SecretRef wrong = new SecretRef("node1/wrong");
         secrets.put(wrong, Secret.of("canary-wrong"));
@@ -81,7 +86,8 @@ class CanaryTest extends SshTest {
         hear(() -> ssh.connect(machine.access(new SshAccess.Login.KeyFile(key.toString(), wrong))));
 
         assertTrue(log.list.size() > 50, "too little was logged to tell anything");
-        log.list.forEach(event -> said.add(event.getFormattedMessage() + ThrowableProxyUtil.asString(event.getThrowableProxy())));
+        log.list.forEach(event ->
+                said.add(event.getFormattedMessage() + ThrowableProxyUtil.asString(event.getThrowableProxy())));
         said.addAll(machine.lines);
         said.add(Files.readString(folder.resolve("known_hosts")));
         for (String canary : CANARIES) {

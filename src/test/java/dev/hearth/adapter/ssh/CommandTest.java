@@ -29,10 +29,12 @@ class CommandTest extends SshTest {
     @Test
     void streamsStayApartAndTheCodeIsTrue() throws Exception {
         RemoteHost host = connected(machine());
-        CommandResult result = host.run(RemoteCommand.script("both", "echo out; echo err >&2; echo \"$2 $1\"; exit 7", "one's", "*"));
+        CommandResult result =
+                host.run(RemoteCommand.script("both", "echo out; echo err >&2; echo \"$2 $1\"; exit 7", "one's", "*"));
         assertEquals(new CommandResult(7, "out\n* one's\n", "err\n"), result);
         assertEquals(new CommandResult(0, "", ""), host.run(RemoteCommand.of("true", "true")));
-        assertEquals(127, host.run(RemoteCommand.of("absent", "no-such-program")).exitCode());
+        assertEquals(
+                127, host.run(RemoteCommand.of("absent", "no-such-program")).exitCode());
         assertEquals(137, host.run(RemoteCommand.script("killed", "kill -9 $$")).exitCode());
         assertEquals(255, host.run(RemoteCommand.script("most", "exit 255")).exitCode());
     }
@@ -42,15 +44,22 @@ class CommandTest extends SshTest {
         RemoteHost host = connected(machine());
         String text = "zwölf\n\0\n".repeat(50_000);
         CommandResult counted = host.run(RemoteCommand.of("count", "wc", "-c").withInput(Secret.of(text)));
-        assertEquals(Integer.toString(text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length), counted.stdout().strip());
-        assertEquals("0", host.run(RemoteCommand.of("count", "wc", "-c")).stdout().strip());
-        assertEquals(3, host.run(RemoteCommand.script("unread", "exit 3").withInput(Secret.of(text))).exitCode());
+        assertEquals(
+                Integer.toString(text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length),
+                counted.stdout().strip());
+        assertEquals(
+                "0", host.run(RemoteCommand.of("count", "wc", "-c")).stdout().strip());
+        assertEquals(
+                3,
+                host.run(RemoteCommand.script("unread", "exit 3").withInput(Secret.of(text)))
+                        .exitCode());
     }
 
     @Test
     void aMebibyteArrivesWhole() throws Exception {
         RemoteHost host = connected(machine());
-        CommandResult result = host.run(RemoteCommand.script("much", "yes 0123456789abcde | head -c 1048576; yes e | head -c 200000 >&2"));
+        CommandResult result = host.run(
+                RemoteCommand.script("much", "yes 0123456789abcde | head -c 1048576; yes e | head -c 200000 >&2"));
         assertEquals("0123456789abcde\n".repeat(65_536), result.stdout());
         assertEquals(200_000, result.stderr().length());
     }
@@ -60,7 +69,9 @@ class CommandTest extends SshTest {
         RemoteHost host = connected(machine());
         CommandResult result = host.run(RemoteCommand.script("flood", "yes | head -c 5000000; exit 4"));
         assertEquals(4, result.exitCode());
-        assertTrue(result.stdout().endsWith("y\n\n[... 2902848 more bytes]\n"), result.stdout().substring(result.stdout().length() - 50));
+        assertTrue(
+                result.stdout().endsWith("y\n\n[... 2902848 more bytes]\n"),
+                result.stdout().substring(result.stdout().length() - 50));
     }
 
     @Test
@@ -69,7 +80,9 @@ class CommandTest extends SshTest {
         machine.server.setCommandFactory((channel, line) ->
                 new ShellCommand("echo Welcome; echo 'disk is 91% full' >&2; " + line, java.util.Map.of()));
         machine.start();
-        assertEquals(new CommandResult(0, "out\n", "err\n"), connected(machine).run(RemoteCommand.script("both", "echo out; echo err >&2")));
+        assertEquals(
+                new CommandResult(0, "out\n", "err\n"),
+                connected(machine).run(RemoteCommand.script("both", "echo out; echo err >&2")));
     }
 
     @Test
@@ -78,7 +91,8 @@ class CommandTest extends SshTest {
         machine.server.setCommandFactory((channel, line) ->
                 new ShellCommand("echo This account is currently not available.; exit 1", java.util.Map.of()));
         machine.start();
-        Problem shut = problem(ProblemCode.SSH_NO_SHELL, () -> connected(machine).run(RemoteCommand.of("true", "true")));
+        Problem shut =
+                problem(ProblemCode.SSH_NO_SHELL, () -> connected(machine).run(RemoteCommand.of("true", "true")));
         assertEquals("This account is currently not available.", shut.detail());
     }
 
@@ -93,14 +107,18 @@ class CommandTest extends SshTest {
         });
         machine.start();
         RemoteHost host = connected(machine);
-        assertEquals(Retry.SOON, problem(ProblemCode.SSH_CONNECTION_LOST, () -> host.run(RemoteCommand.of("true", "true"))).retry());
+        assertEquals(
+                Retry.SOON,
+                problem(ProblemCode.SSH_CONNECTION_LOST, () -> host.run(RemoteCommand.of("true", "true")))
+                        .retry());
     }
 
     @Test
     void aCableThatIsCutIsNeverASuccess() throws Exception {
         TestMachine machine = machine();
         RemoteHost host = connected(machine);
-        CompletableFuture<Problem> ended = inBackground(host, RemoteCommand.script("long", "echo begun; exec sleep 20"));
+        CompletableFuture<Problem> ended =
+                inBackground(host, RemoteCommand.script("long", "echo begun; exec sleep 20"));
         machine.begun.acquire();
         machine.cut();
         Problem lost = ended.get(10, TimeUnit.SECONDS);
@@ -116,7 +134,8 @@ class CommandTest extends SshTest {
         CompletableFuture<Problem> ended = inBackground(host, RemoteCommand.script("long", "exec sleep 20"));
         machine.begun.acquire();
         relay.freeze();
-        assertEquals(ProblemCode.SSH_CONNECTION_LOST, ended.get(10, TimeUnit.SECONDS).code());
+        assertEquals(
+                ProblemCode.SSH_CONNECTION_LOST, ended.get(10, TimeUnit.SECONDS).code());
     }
 
     @Test
@@ -127,14 +146,16 @@ class CommandTest extends SshTest {
         relay.freezeAfter(300_000);
         CompletableFuture<Problem> ended =
                 inBackground(host, RemoteCommand.of("swallow", "wc", "-c").withInput(Secret.of(new byte[30 << 20])));
-        assertEquals(ProblemCode.SSH_CONNECTION_LOST, ended.get(15, TimeUnit.SECONDS).code());
+        assertEquals(
+                ProblemCode.SSH_CONNECTION_LOST, ended.get(15, TimeUnit.SECONDS).code());
     }
 
     @Test
     void aCommandThatTakesTooLongIsEndedHereAndThere() throws Exception {
         TestMachine machine = machine();
         RemoteHost host = connected(machine);
-        Problem slow = problem(ProblemCode.COMMAND_TIMEOUT,
+        Problem slow = problem(
+                ProblemCode.COMMAND_TIMEOUT,
                 () -> host.run(RemoteCommand.script("slow", "exec sleep 20").within(Duration.ofSeconds(2))));
         assertEquals("slow", slow.args().get("command"));
         assertTrue(machine.lines.getLast().contains("timeout -k 10"), machine.lines::toString);
@@ -149,7 +170,8 @@ class CommandTest extends SshTest {
         CompletableFuture<Throwable> ended = new CompletableFuture<>();
         Thread caller = Thread.ofVirtual().start(() -> {
             try {
-                host.run(RemoteCommand.script("reads", "cat; echo > \"$1\"", mark.toString()).withInput(Secret.of(new byte[0])));
+                host.run(RemoteCommand.script("reads", "cat; echo > \"$1\"", mark.toString())
+                        .withInput(Secret.of(new byte[0])));
                 host.run(RemoteCommand.script("long", "exec sleep 20"));
             } catch (Throwable e) {
                 ended.complete(e);
@@ -159,7 +181,9 @@ class CommandTest extends SshTest {
         caller.interrupt();
         assertInstanceOf(InterruptedException.class, ended.get(5, TimeUnit.SECONDS));
         assertTrue(Files.exists(mark));
-        together(20, i -> assertEquals(0, host.run(RemoteCommand.of("true", "true")).exitCode()));
+        together(
+                20,
+                i -> assertEquals(0, host.run(RemoteCommand.of("true", "true")).exitCode()));
         assertEquals(1, machine.logins.get());
     }
 
@@ -186,8 +210,16 @@ class CommandTest extends SshTest {
         Path go = folder.resolve("go");
         CompletableFuture<Void> all = CompletableFuture.runAsync(() -> {
             try {
-                together(24, i -> assertEquals(i + "\n", host.run(RemoteCommand.script(
-                        "wait", "while [ ! -e \"$1\" ]; do sleep 0.05; done; echo $2", go.toString(), "" + i)).stdout()));
+                together(
+                        24,
+                        i -> assertEquals(
+                                i + "\n",
+                                host.run(RemoteCommand.script(
+                                                "wait",
+                                                "while [ ! -e \"$1\" ]; do sleep 0.05; done; echo $2",
+                                                go.toString(),
+                                                "" + i))
+                                        .stdout()));
             } catch (Exception e) {
                 throw new IllegalStateException(e);
             }
@@ -201,10 +233,14 @@ class CommandTest extends SshTest {
     @Test
     void aServerThatTakesNoChannelIsNamed() throws Exception {
         TestMachine machine = ending(new TestMachine(folder.resolve("none")));
-        machine.server.setChannelFactories(java.util.List.of(org.apache.sshd.server.forward.DirectTcpipFactory.INSTANCE));
+        machine.server.setChannelFactories(
+                java.util.List.of(org.apache.sshd.server.forward.DirectTcpipFactory.INSTANCE));
         machine.start();
         RemoteHost host = connected(machine);
-        assertEquals(Retry.SOON, problem(ProblemCode.SSH_CHANNEL_REFUSED, () -> host.run(RemoteCommand.of("true", "true"))).retry());
+        assertEquals(
+                Retry.SOON,
+                problem(ProblemCode.SSH_CHANNEL_REFUSED, () -> host.run(RemoteCommand.of("true", "true")))
+                        .retry());
     }
 
     @Test

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.Test;
 class ConnectionTest extends SshTest {
     private static final RemoteCommand HELLO = RemoteCommand.of("hello", "echo", "hello");
     private static final Duration SHORT = Duration.ofMillis(400);
-    private static final SshSettings HURRIED = new SshSettings(SHORT, Duration.ofMillis(900), SHORT, 2, 8, 8, 1 << 20, Duration.ofSeconds(60));
+    private static final SshSettings HURRIED =
+            new SshSettings(SHORT, Duration.ofMillis(900), SHORT, 2, 8, 8, 1 << 20, Duration.ofSeconds(60));
 
     @Test
     void aNameThatNobodyKnows() {
@@ -67,15 +68,21 @@ class ConnectionTest extends SshTest {
 
     @Test
     void whateverElseAnswersIsNamed() throws Exception {
-        Problem web = problem(ProblemCode.SSH_NOT_SSH, () -> client(HURRIED).connect(at("127.0.0.1", saying("HTTP/1.1 400 Bad Request\r\n\r\n", true))));
+        Problem web = problem(
+                ProblemCode.SSH_NOT_SSH,
+                () -> client(HURRIED).connect(at("127.0.0.1", saying("HTTP/1.1 400 Bad Request\r\n\r\n", true))));
         assertEquals("HTTP/1.1 400 Bad Request", web.args().get("found"));
         problem(ProblemCode.SSH_NOT_SSH, () -> client(HURRIED).connect(at("127.0.0.1", saying("", false))));
-        problem(ProblemCode.SSH_NOT_SSH, () -> client(HURRIED).hostKey(at("127.0.0.1", saying("220 mail.example.com ESMTP\r\n", false))));
+        problem(
+                ProblemCode.SSH_NOT_SSH,
+                () -> client(HURRIED).hostKey(at("127.0.0.1", saying("220 mail.example.com ESMTP\r\n", false))));
     }
 
     @Test
     void aServerThatIsBusyIsAskedAgainSoon() throws Exception {
-        Problem busy = problem(ProblemCode.SSH_CONNECTION_LOST, () -> ssh.connect(at("127.0.0.1", saying("Exceeded MaxStartups\r\n", true))));
+        Problem busy = problem(
+                ProblemCode.SSH_CONNECTION_LOST,
+                () -> ssh.connect(at("127.0.0.1", saying("Exceeded MaxStartups\r\n", true))));
         assertEquals("Exceeded MaxStartups", busy.detail());
         assertEquals(Retry.SOON, busy.retry());
         problem(ProblemCode.SSH_CONNECTION_LOST, () -> ssh.connect(at("127.0.0.1", saying("", true))));
@@ -123,7 +130,8 @@ class ConnectionTest extends SshTest {
         ssh.pin(one, ssh.hostKey(one));
         together(30, i -> {
             // Another sudo password makes it another access, and so another session.
-            SshAccess access = machine.access(BY_PASSWORD, TestMachine.USER, dev.hearth.domain.secret.SecretRef.sudoPassword("node" + i));
+            SshAccess access = machine.access(
+                    BY_PASSWORD, TestMachine.USER, dev.hearth.domain.secret.SecretRef.sudoPassword("node" + i));
             assertEquals("hello\n", ssh.connect(access).run(HELLO).stdout());
         });
         assertEquals(30, machine.logins.get());
@@ -152,7 +160,8 @@ class ConnectionTest extends SshTest {
                 failures.incrementAndGet();
             }));
         }
-        while (!callers.stream().allMatch(caller -> caller.getState() == Thread.State.WAITING) || machine.refusals.get() == 0) {
+        while (!callers.stream().allMatch(caller -> caller.getState() == Thread.State.WAITING)
+                || machine.refusals.get() == 0) {
             java.util.concurrent.locks.LockSupport.parkNanos(5_000_000);
         }
         allWait.countDown();

@@ -2,7 +2,6 @@
 package dev.hearth.adapter.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
@@ -21,7 +20,9 @@ class HostKeyTest extends SshTest {
     void anUnknownKeyStopsAndIsNamed() throws Exception {
         TestMachine machine = machine();
         Problem unknown = problem(ProblemCode.SSH_HOST_KEY_UNKNOWN, () -> ssh.connect(machine.access(BY_PASSWORD)));
-        assertEquals(KeyUtils.getFingerPrint(TestKeys.ED25519.getPublic()), unknown.args().get("fingerprint"));
+        assertEquals(
+                KeyUtils.getFingerPrint(TestKeys.ED25519.getPublic()),
+                unknown.args().get("fingerprint"));
         assertEquals("127.0.0.1", unknown.args().get("host"));
         assertEquals(0, machine.logins.get() + machine.refusals.get());
     }
@@ -38,7 +39,9 @@ class HostKeyTest extends SshTest {
         assertEquals(false, Files.exists(folder.resolve("known_hosts")));
 
         ssh.pin(access, key);
-        assertEquals("[127.0.0.1]:" + access.port() + " ssh-ed25519 " + key.base64() + "\n", Files.readString(folder.resolve("known_hosts")));
+        assertEquals(
+                "[127.0.0.1]:" + access.port() + " ssh-ed25519 " + key.base64() + "\n",
+                Files.readString(folder.resolve("known_hosts")));
         assertEquals(HostKey.Trust.PINNED, ssh.hostKey(access).trust());
         ssh.connect(access);
     }
@@ -52,8 +55,12 @@ class HostKeyTest extends SshTest {
         machine.server.setKeyPairProvider(KeyPairProvider.wrap(TestKeys.STRANGER));
         SshAccess access = machine.access(BY_PASSWORD);
         Problem changed = problem(ProblemCode.SSH_HOST_KEY_CHANGED, () -> ssh.connect(access));
-        assertEquals(KeyUtils.getFingerPrint(TestKeys.ED25519.getPublic()), changed.args().get("pinned"));
-        assertEquals(KeyUtils.getFingerPrint(TestKeys.STRANGER.getPublic()), changed.args().get("found"));
+        assertEquals(
+                KeyUtils.getFingerPrint(TestKeys.ED25519.getPublic()),
+                changed.args().get("pinned"));
+        assertEquals(
+                KeyUtils.getFingerPrint(TestKeys.STRANGER.getPublic()),
+                changed.args().get("found"));
         assertEquals(Retry.NEVER, changed.retry());
         assertEquals(1, machine.logins.get());
         HostKey shown = ssh.hostKey(access);

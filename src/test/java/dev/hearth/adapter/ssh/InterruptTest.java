@@ -19,12 +19,21 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Whoever stops waiting for a machine ends what was begun with it. The machine here takes connections and says nothing. */
+/**
+ * Whoever stops waiting for a machine ends what was begun with it. The machine here takes connections and says nothing.
+ */
 @Timeout(60)
 class InterruptTest extends SshTest {
     /** So patient that nothing but the interrupt can be what ends it. */
     private static final SshSettings PATIENT = new SshSettings(
-            Duration.ofMinutes(5), Duration.ofMinutes(10), Duration.ofSeconds(5), 2, 1, 8, 2 << 20, Duration.ofSeconds(60));
+            Duration.ofMinutes(5),
+            Duration.ofMinutes(10),
+            Duration.ofSeconds(5),
+            2,
+            1,
+            8,
+            2 << 20,
+            Duration.ofSeconds(60));
 
     @Test
     void anInterruptEndsAHandshakeAndFreesItsTurn() throws Exception {
@@ -59,16 +68,33 @@ class InterruptTest extends SshTest {
         assertEquals("missing", code(folder.resolve("absent").toString()));
         assertEquals("missing", code("\u0000"));
         assertEquals("folder", code(folder.toString()));
-        assertEquals("public", code(Files.writeString(folder.resolve("id.pub"), "ssh-ed25519 AAAAC3Nz me@desk\n").toString()));
-        assertEquals("public", code(Files.writeString(folder.resolve("pem.pub"), "-----BEGIN PUBLIC KEY-----\nMII\n").toString()));
-        assertEquals("format", code(Files.writeString(folder.resolve("notes"), "buy milk\n").toString()));
-        assertEquals("format", code(Files.write(folder.resolve("film"), new byte[10_000_000]).toString()));
-        assertEquals(false, ssh.locked(key(TestKeys.openSsh(folder.resolve("open"), TestKeys.ED25519, null).toString())));
-        assertTrue(ssh.locked(key(TestKeys.openSsh(folder.resolve("locked"), TestKeys.ED25519, "open sesame").toString())));
+        assertEquals(
+                "public",
+                code(Files.writeString(folder.resolve("id.pub"), "ssh-ed25519 AAAAC3Nz me@desk\n")
+                        .toString()));
+        assertEquals(
+                "public",
+                code(Files.writeString(folder.resolve("pem.pub"), "-----BEGIN PUBLIC KEY-----\nMII\n")
+                        .toString()));
+        assertEquals(
+                "format",
+                code(Files.writeString(folder.resolve("notes"), "buy milk\n").toString()));
+        assertEquals(
+                "format",
+                code(Files.write(folder.resolve("film"), new byte[10_000_000]).toString()));
+        assertEquals(
+                false,
+                ssh.locked(key(TestKeys.openSsh(folder.resolve("open"), TestKeys.ED25519, null)
+                        .toString())));
+        assertTrue(ssh.locked(key(TestKeys.openSsh(folder.resolve("locked"), TestKeys.ED25519, "open sesame")
+                .toString())));
     }
 
     private String code(String path) {
-        return assertThrows(ProblemException.class, () -> ssh.locked(key(path))).problem().args().get("code");
+        return assertThrows(ProblemException.class, () -> ssh.locked(key(path)))
+                .problem()
+                .args()
+                .get("code");
     }
 
     private static SshAccess.Login.KeyFile key(String path) {

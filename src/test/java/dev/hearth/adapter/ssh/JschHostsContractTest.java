@@ -10,7 +10,10 @@ import java.nio.file.Files;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
-/** The same cases as practice, over real SSH to an embedded server with a real shell behind it; sudo and chown are played. */
+/**
+ * The same cases as practice, over real SSH to an embedded server with a real shell behind it; sudo and chown are
+ * played.
+ */
 class JschHostsContractTest extends HostsContract {
     /** {@code sudo -S -p PROMPT -- COMMAND}, as sudo 1.9 asks: prompt on stderr, one line of stdin, three tries. */
     private static final String PLAYED_SUDO = """
@@ -28,7 +31,10 @@ class JschHostsContractTest extends HostsContract {
 
     @BeforeEach
     void open() throws Exception {
-        machine = new TestMachine(Files.createDirectories(desktop.resolve("machine"))).program("sudo", PLAYED_SUDO).program("chown", "exit 0\n").start();
+        machine = new TestMachine(Files.createDirectories(desktop.resolve("machine")))
+                .program("sudo", PLAYED_SUDO)
+                .program("chown", "exit 0\n")
+                .start();
         secrets.put(PASSWORD, Secret.of(TestMachine.PASSWORD));
         secrets.put(SUDO, Secret.of("sudo-right"));
         hosts = new JschHosts(secrets, desktop.resolve("known_hosts"));

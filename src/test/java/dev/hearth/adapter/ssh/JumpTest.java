@@ -40,7 +40,11 @@ class JumpTest extends SshTest {
         RemoteHost host = connected(through(node.server.getPort()));
         assertEquals("hello\n", host.run(HELLO).stdout());
         String big = "0123456789abcdef".repeat(200_000);
-        assertEquals(big.substring(0, 2 << 20), host.run(RemoteCommand.of("echo", "cat").withInput(Secret.of(big))).stdout().substring(0, 2 << 20));
+        assertEquals(
+                big.substring(0, 2 << 20),
+                host.run(RemoteCommand.of("echo", "cat").withInput(Secret.of(big)))
+                        .stdout()
+                        .substring(0, 2 << 20));
         assertEquals(0, jump.lines.size());
         assertEquals(1, jump.logins.get());
     }
@@ -73,8 +77,8 @@ class JumpTest extends SshTest {
     void aLostJumpHostLosesTheNodeAndBothComeBack() throws Exception {
         ssh.pin(jumpAccess, ssh.hostKey(jumpAccess));
         RemoteHost host = connected(through(node.server.getPort()));
-        CompletableFuture<Problem> ended = CompletableFuture.supplyAsync(() ->
-                problem(ProblemCode.SSH_CONNECTION_LOST, () -> host.run(RemoteCommand.script("long", "exec sleep 20"))));
+        CompletableFuture<Problem> ended = CompletableFuture.supplyAsync(() -> problem(
+                ProblemCode.SSH_CONNECTION_LOST, () -> host.run(RemoteCommand.script("long", "exec sleep 20"))));
         node.begun.acquire();
         jump.cut();
         assertEquals(Retry.SOON, ended.get(10, TimeUnit.SECONDS).retry());
@@ -89,7 +93,8 @@ class JumpTest extends SshTest {
         RemoteHost host = connected(through(node.server.getPort()));
         CompletableFuture<String> ended = CompletableFuture.supplyAsync(() -> {
             try {
-                return host.run(RemoteCommand.script("long", "sleep 2; echo done")).stdout();
+                return host.run(RemoteCommand.script("long", "sleep 2; echo done"))
+                        .stdout();
             } catch (Exception e) {
                 return e.toString();
             }
@@ -104,8 +109,8 @@ class JumpTest extends SshTest {
         ssh.pin(jumpAccess, ssh.hostKey(jumpAccess));
         Relay relay = ending(new Relay(node.server.getPort()));
         RemoteHost host = connected(through(relay.port()));
-        CompletableFuture<Problem> ended = CompletableFuture.supplyAsync(() ->
-                problem(ProblemCode.SSH_CONNECTION_LOST, () -> host.run(RemoteCommand.script("long", "exec sleep 20"))));
+        CompletableFuture<Problem> ended = CompletableFuture.supplyAsync(() -> problem(
+                ProblemCode.SSH_CONNECTION_LOST, () -> host.run(RemoteCommand.script("long", "exec sleep 20"))));
         node.begun.acquire();
         relay.freeze();
         ended.get(10, TimeUnit.SECONDS);

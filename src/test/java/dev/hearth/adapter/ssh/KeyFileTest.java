@@ -84,7 +84,8 @@ class KeyFileTest {
     }
 
     private void assertWrong(String code, Path file) {
-        Problem problem = assertThrows(ProblemException.class, () -> locked(file), code).problem();
+        Problem problem =
+                assertThrows(ProblemException.class, () -> locked(file), code).problem();
         assertEquals(ProblemCode.SSH_KEY_UNREADABLE, problem.code());
         assertEquals(Map.of("path", file.toString(), "code", code), problem.args());
     }
@@ -118,7 +119,9 @@ class KeyFileTest {
     void aKeyIsOneWhoeverWroteItAndOnWhateverSystem() throws Exception {
         assertFalse(locked(file(PUTTY)));
         Path own = TestKeys.openSsh(folder.resolve("own"), TestKeys.ED25519, null);
-        assertFalse(locked(file("\n".repeat(100) + Files.readString(own))), "what it is stands in its first line that says anything");
+        assertFalse(
+                locked(file("\n".repeat(100) + Files.readString(own))),
+                "what it is stands in its first line that says anything");
         assertFalse(locked(file("\n" + Files.readString(own).replace("\n", "\r\n"))));
         assertTrue(locked(TestKeys.openSsh(folder.resolve("locked"), TestKeys.ED25519, "open sesame")));
     }
@@ -138,7 +141,10 @@ class KeyFileTest {
         assertEquals(Optional.empty(), KeyText.exposed(folder.resolve("absent").toString()));
     }
 
-    /** As ssh-keygen -t ed25519-sk writes it (OpenSSH, PROTOCOL.key and PROTOCOL.u2f), with nothing of worth in its private half. */
+    /**
+     * As ssh-keygen -t ed25519-sk writes it (OpenSSH, PROTOCOL.key and PROTOCOL.u2f), with nothing of worth in its
+     * private half.
+     */
     private static String token(String kind) throws IOException {
         ByteArrayOutputStream half = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(half)) {
@@ -156,7 +162,9 @@ class KeyFileTest {
             string(out, half.toByteArray());
             string(out, new byte[160]);
         }
-        return "-----BEGIN OPENSSH PRIVATE KEY-----\n" + Base64.getMimeEncoder(70, new byte[] {'\n'}).encodeToString(whole.toByteArray()) + "\n-----END OPENSSH PRIVATE KEY-----\n";
+        return "-----BEGIN OPENSSH PRIVATE KEY-----\n"
+                + Base64.getMimeEncoder(70, new byte[] {'\n'}).encodeToString(whole.toByteArray())
+                + "\n-----END OPENSSH PRIVATE KEY-----\n";
     }
 
     private static void string(DataOutputStream out, byte[] bytes) throws IOException {

@@ -46,7 +46,10 @@ class LoginTest extends SshTest {
         for (Map.Entry<Path, KeyPair> file : files.entrySet()) {
             machine.authorized.clear();
             machine.authorized.add(file.getValue().getPublic());
-            assertEquals("hello\n", connected(machine.access(key(file.getKey()))).run(HELLO).stdout(), file.getKey().toString());
+            assertEquals(
+                    "hello\n",
+                    connected(machine.access(key(file.getKey()))).run(HELLO).stdout(),
+                    file.getKey().toString());
         }
     }
 
@@ -57,7 +60,8 @@ class LoginTest extends SshTest {
         secrets.put(PASSPHRASE, Secret.of("open sesame ä"));
         for (KeyPair pair : List.of(TestKeys.ED25519, TestKeys.RSA)) {
             Path file = TestKeys.openSsh(folder.resolve("locked"), pair, "open sesame ä");
-            assertEquals("hello\n", connected(machine.access(key(file))).run(HELLO).stdout());
+            assertEquals(
+                    "hello\n", connected(machine.access(key(file))).run(HELLO).stdout());
             ssh.close();
             ssh = client(QUICK);
         }
@@ -102,7 +106,10 @@ class LoginTest extends SshTest {
         TestMachine machine = machine();
         Path locked = TestKeys.openSsh(folder.resolve("locked"), TestKeys.ED25519, "open sesame");
         SshAccess access = machine.access(key(locked));
-        assertEquals(Map.of("path", locked.toString()), problem(ProblemCode.SSH_PASSPHRASE_MISSING, () -> ssh.connect(access)).args());
+        assertEquals(
+                Map.of("path", locked.toString()),
+                problem(ProblemCode.SSH_PASSPHRASE_MISSING, () -> ssh.connect(access))
+                        .args());
         secrets.put(PASSPHRASE, Secret.of("close sesame"));
         problem(ProblemCode.SSH_PASSPHRASE_WRONG, () -> ssh.connect(access));
 
@@ -178,19 +185,39 @@ class LoginTest extends SshTest {
         Path socket = folder.resolve("agent");
         ending(new TestAgent(socket, List.of(TestKeys.RSA)));
         ssh = client(QUICK, Agents.at(socket));
-        assertEquals("hello\n", connected(machine.access(new SshAccess.Login.Agent())).run(HELLO).stdout());
+        assertEquals(
+                "hello\n",
+                connected(machine.access(new SshAccess.Login.Agent()))
+                        .run(HELLO)
+                        .stdout());
     }
 
     /** The touch may take longer than a machine may take to answer. */
     @Test
     void aHardwareTokenLogsInThroughTheAgentOnceItIsTouched() throws Exception {
         TestMachine machine = machine();
-        KeyPair token = new KeyPair(new SkED25519PublicKey("ssh:", false, false, TestKeys.ED25519.getPublic()), TestKeys.ED25519.getPrivate());
+        KeyPair token = new KeyPair(
+                new SkED25519PublicKey("ssh:", false, false, TestKeys.ED25519.getPublic()),
+                TestKeys.ED25519.getPrivate());
         machine.authorized.add(token.getPublic());
         Path socket = folder.resolve("agent");
         ending(new TestAgent(socket, List.of(token), Duration.ofSeconds(4)));
-        ssh = client(new SshSettings(Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(5), 2, 8, 8, 2 << 20, Duration.ofSeconds(60)), Agents.at(socket));
-        assertEquals("hello\n", connected(machine.access(new SshAccess.Login.Agent())).run(HELLO).stdout());
+        ssh = client(
+                new SshSettings(
+                        Duration.ofSeconds(3),
+                        Duration.ofSeconds(3),
+                        Duration.ofSeconds(5),
+                        2,
+                        8,
+                        8,
+                        2 << 20,
+                        Duration.ofSeconds(60)),
+                Agents.at(socket));
+        assertEquals(
+                "hello\n",
+                connected(machine.access(new SshAccess.Login.Agent()))
+                        .run(HELLO)
+                        .stdout());
     }
 
     /** As who has his keys in 1Password writes them into ~/.ssh/config; each key more would count as a try. */
@@ -198,9 +225,14 @@ class LoginTest extends SshTest {
     void ofAnAgentsKeysThePublicHalfChoosesOne() throws Exception {
         TestMachine machine = machine();
         machine.authorized.add(TestKeys.RSA.getPublic());
-        Path file = Files.writeString(folder.resolve("id.pub"), PublicKeyEntry.toString(TestKeys.RSA.getPublic()) + " me@desk\n");
+        Path file = Files.writeString(
+                folder.resolve("id.pub"), PublicKeyEntry.toString(TestKeys.RSA.getPublic()) + " me@desk\n");
         SshAccess access = machine.access(key(file));
-        assertEquals("public", problem(ProblemCode.SSH_KEY_UNREADABLE, () -> ssh.connect(access)).args().get("code"));
+        assertEquals(
+                "public",
+                problem(ProblemCode.SSH_KEY_UNREADABLE, () -> ssh.connect(access))
+                        .args()
+                        .get("code"));
         Path socket = folder.resolve("agent");
         ending(new TestAgent(socket, List.of(TestKeys.pair("ssh-rsa", 1024), TestKeys.RSA)));
         ssh = client(QUICK, Agents.at(socket));
@@ -217,11 +249,15 @@ class LoginTest extends SshTest {
         machine.server.setUserAuthFactories(List.of(UserAuthPublicKeyFactory.INSTANCE));
         machine.start();
         SshAccess access = machine.access(new SshAccess.Login.Agent());
-        problem(ProblemCode.SSH_AGENT_MISSING, () -> client(QUICK, Agents.at(folder.resolve("nowhere"))).connect(access));
+        problem(
+                ProblemCode.SSH_AGENT_MISSING,
+                () -> client(QUICK, Agents.at(folder.resolve("nowhere"))).connect(access));
 
         Path empty = folder.resolve("empty");
         ending(new TestAgent(empty, List.of()));
-        problem(ProblemCode.SSH_AGENT_EMPTY, () -> client(QUICK, Agents.at(empty)).connect(access));
+        problem(
+                ProblemCode.SSH_AGENT_EMPTY,
+                () -> client(QUICK, Agents.at(empty)).connect(access));
 
         Path full = folder.resolve("full");
         List<KeyPair> keys = new ArrayList<>();
@@ -230,7 +266,9 @@ class LoginTest extends SshTest {
         }
         ending(new TestAgent(full, keys));
         ssh.pin(access, ssh.hostKey(access));
-        Problem refused = problem(ProblemCode.SSH_TOO_MANY_KEYS, () -> client(QUICK, Agents.at(full)).connect(access));
+        Problem refused = problem(
+                ProblemCode.SSH_TOO_MANY_KEYS,
+                () -> client(QUICK, Agents.at(full)).connect(access));
         assertEquals("5", refused.args().get("keys"));
     }
 
@@ -243,7 +281,8 @@ class LoginTest extends SshTest {
         private String right = TestMachine.PASSWORD;
 
         @Override
-        public InteractiveChallenge generateChallenge(ServerSession session, String user, String language, String methods) {
+        public InteractiveChallenge generateChallenge(
+                ServerSession session, String user, String language, String methods) {
             InteractiveChallenge challenge = new InteractiveChallenge();
             challenge.setInteractionName("");
             challenge.setInteractionInstruction("");

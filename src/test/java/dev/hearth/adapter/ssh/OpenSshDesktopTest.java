@@ -30,15 +30,22 @@ class OpenSshDesktopTest {
         Files.writeString(folder.resolve(".hidden"), "Host hidden\n");
         Files.writeString(home.resolve("other"), "Host c\n");
         Files.writeString(home.resolve(".ssh/config"), "Include conf.d/* ~/other /no/such/*/file\nHost d\n");
-        assertEquals(List.of("a", "b", "c", "d"), desktop().configured().hosts().stream().map(SshHost::alias).toList());
+        assertEquals(
+                List.of("a", "b", "c", "d"),
+                desktop().configured().hosts().stream().map(SshHost::alias).toList());
     }
 
     @Test
     void ofSeveralKeysTheOneThatIsThereIsTaken() throws IOException, ProblemException {
         Files.createDirectories(home.resolve(".ssh"));
         Files.writeString(home.resolve(".ssh/new"), "");
-        Files.writeString(home.resolve(".ssh/config"), "Host a\n  IdentityFile ~/.ssh/lost\n  IdentityFile %d/.ssh/new\nMatch exec true\n  Port 1\n");
-        assertEquals(new DesktopSsh.Configured(List.of(new SshHost("a", "a", "", "", "~/.ssh/new", "", false)), List.of("Match exec true")), desktop().configured());
+        Files.writeString(
+                home.resolve(".ssh/config"),
+                "Host a\n  IdentityFile ~/.ssh/lost\n  IdentityFile %d/.ssh/new\nMatch exec true\n  Port 1\n");
+        assertEquals(
+                new DesktopSsh.Configured(
+                        List.of(new SshHost("a", "a", "", "", "~/.ssh/new", "", false)), List.of("Match exec true")),
+                desktop().configured());
     }
 
     @Test
@@ -50,21 +57,33 @@ class OpenSshDesktopTest {
     @Test
     void aConfigurationThatIsAFolderIsSaid() throws IOException {
         Files.createDirectories(home.resolve(".ssh/config"));
-        assertEquals(ProblemCode.SSH_CONFIG_UNREADABLE, assertThrows(ProblemException.class, () -> desktop().configured()).problem().code());
+        assertEquals(
+                ProblemCode.SSH_CONFIG_UNREADABLE,
+                assertThrows(ProblemException.class, () -> desktop().configured())
+                        .problem()
+                        .code());
     }
 
     @Test
     void aConfigurationThatIncludesItselfIsSaid() throws IOException {
         Files.createDirectories(home.resolve(".ssh"));
         Files.writeString(home.resolve(".ssh/config"), "Include config config\n");
-        assertEquals("endless", assertThrows(ProblemException.class, () -> desktop().configured()).problem().args().get("code"));
+        assertEquals(
+                "endless",
+                assertThrows(ProblemException.class, () -> desktop().configured())
+                        .problem()
+                        .args()
+                        .get("code"));
     }
 
     @Test
     void theKeysOfTheAgentAreListedAsSshKeygenWouldShowThem() throws IOException {
         Path socket = home.resolve("agent");
         try (TestAgent agent = new TestAgent(socket, List.of(TestKeys.RSA))) {
-            AgentKey key = new OpenSshDesktop(home, Agents.at(socket)).agentKeys().orElseThrow().getFirst();
+            AgentKey key = new OpenSshDesktop(home, Agents.at(socket))
+                    .agentKeys()
+                    .orElseThrow()
+                    .getFirst();
             assertEquals("ssh-rsa", key.kind());
             assertEquals(KeyUtils.getFingerPrint(TestKeys.RSA.getPublic()), key.fingerprint());
         }
@@ -75,7 +94,9 @@ class OpenSshDesktopTest {
         Path own = home.resolve("own agent");
         Path other = home.resolve("other");
         Files.createDirectories(home.resolve(".ssh"));
-        Files.writeString(home.resolve(".ssh/config"), "Host github.com\n  IdentityAgent ~/none\nHost *\n  IdentityAgent \"~/own agent\"\n");
+        Files.writeString(
+                home.resolve(".ssh/config"),
+                "Host github.com\n  IdentityAgent ~/none\nHost *\n  IdentityAgent \"~/own agent\"\n");
         OpenSshDesktop desktop = new OpenSshDesktop(home, Agents.ofThisDesktop(home, other.toString()));
         try (TestAgent usual = new TestAgent(other, List.of())) {
             assertEquals(Optional.of(List.of()), desktop.agentKeys());

@@ -58,7 +58,8 @@ final class Relay implements AutoCloseable {
 
     private void pump(Socket from, Socket to, AtomicLong count) {
         byte[] bytes = new byte[16 << 10];
-        try (from; to) {
+        try (from;
+                to) {
             InputStream in = from.getInputStream();
             OutputStream out = to.getOutputStream();
             for (int read = in.read(bytes); read >= 0; read = in.read(bytes)) {

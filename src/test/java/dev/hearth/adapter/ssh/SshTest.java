@@ -31,7 +31,14 @@ abstract class SshTest {
 
     /** As {@link SshSettings#usual}, but impatient. */
     static final SshSettings QUICK = new SshSettings(
-            Duration.ofSeconds(5), Duration.ofSeconds(10), Duration.ofMillis(300), 2, 8, 8, 2 << 20, Duration.ofSeconds(60));
+            Duration.ofSeconds(5),
+            Duration.ofSeconds(10),
+            Duration.ofMillis(300),
+            2,
+            8,
+            8,
+            2 << 20,
+            Duration.ofSeconds(60));
 
     @TempDir
     Path folder;
@@ -67,7 +74,8 @@ abstract class SshTest {
     }
 
     TestMachine machine(KeyPair... hostKeys) throws Exception {
-        return ending(new TestMachine(folder.resolve("machine" + open.size()), hostKeys)).start();
+        return ending(new TestMachine(folder.resolve("machine" + open.size()), hostKeys))
+                .start();
     }
 
     /** Connected, its key pinned first. */

@@ -21,10 +21,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Against a sudo that is played, with the words of the real one (1.9.13). It notes each call, and each line that it reads. */
+/**
+ * Against a sudo that is played, with the words of the real one (1.9.13). It notes each call, and each line that it
+ * reads.
+ */
 class SudoTest extends SshTest {
     private static final String RIGHT = "tr0ub4dor&3 ä";
-    private static final RemoteCommand READS = RemoteCommand.script("reads", "echo ran >&2; cat; exit 5").asRoot().withInput(Secret.of("input\n"));
+    private static final RemoteCommand READS =
+            RemoteCommand.script("reads", "echo ran >&2; cat; exit 5").asRoot().withInput(Secret.of("input\n"));
     private static final CommandResult READ = new CommandResult(5, "input\n", "ran\n");
     /** The rules file says what it does: ask, remember (asks once), never, deny, tty. */
     private static final String PLAYED = """
@@ -88,7 +92,9 @@ class SudoTest extends SshTest {
     void aSudoThatDoesNotAskIsToldNothing() throws Exception {
         rule("never");
         assertEquals(READ, host.run(READS));
-        assertEquals(new CommandResult(0, "", ""), host.run(RemoteCommand.of("cat", "cat").asRoot()));
+        assertEquals(
+                new CommandResult(0, "", ""),
+                host.run(RemoteCommand.of("cat", "cat").asRoot()));
         assertEquals(0, count("reads"));
     }
 
@@ -108,7 +114,8 @@ class SudoTest extends SshTest {
     @Test
     void aCommandThatPrintsAPromptGetsNoPassword() throws Exception {
         rule("never");
-        RemoteCommand asks = RemoteCommand.script("asks", "printf '[sudo] password for homelab: ' >&2; cat").asRoot();
+        RemoteCommand asks = RemoteCommand.script("asks", "printf '[sudo] password for homelab: ' >&2; cat")
+                .asRoot();
         assertEquals(new CommandResult(0, "", "[sudo] password for homelab: "), host.run(asks));
     }
 
@@ -143,7 +150,8 @@ class SudoTest extends SshTest {
         assertEquals(READ, host.run(READS));
         assertEquals(2, machine.logins.get());
         // A window that looks every half minute would have hundreds by the morning.
-        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10); machine.server.getActiveSessions().size() > 1 && System.nanoTime() < end;) {
+        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+                machine.server.getActiveSessions().size() > 1 && System.nanoTime() < end; ) {
             Thread.sleep(20);
         }
         assertEquals(1, machine.server.getActiveSessions().size());
@@ -157,8 +165,14 @@ class SudoTest extends SshTest {
         Path meeting = Files.createDirectory(folder.resolve("meeting"));
         // Each waits for all the others: with one at a time they would wait for ever.
         RemoteCommand meets = RemoteCommand.script(
-                "meets", ": > \"$1/$$\"; while [ \"$(ls \"$1\" | wc -l)\" -lt 8 ]; do sleep 0.05; done", meeting.toString()).asRoot();
-        ConnectionTest.together(8, i -> assertTrue(host.run(meets.within(java.time.Duration.ofSeconds(15))).ok()));
+                        "meets",
+                        ": > \"$1/$$\"; while [ \"$(ls \"$1\" | wc -l)\" -lt 8 ]; do sleep 0.05; done",
+                        meeting.toString())
+                .asRoot();
+        ConnectionTest.together(
+                8,
+                i -> assertTrue(
+                        host.run(meets.within(java.time.Duration.ofSeconds(15))).ok()));
     }
 
     @Test
@@ -176,7 +190,9 @@ class SudoTest extends SshTest {
     @Test
     void everyRefusalIsNamed() throws Exception {
         rule("deny");
-        assertEquals("homelab is not in the sudoers file.", lastLine(problem(ProblemCode.SUDO_NOT_ALLOWED, () -> host.run(READS))));
+        assertEquals(
+                "homelab is not in the sudoers file.",
+                lastLine(problem(ProblemCode.SUDO_NOT_ALLOWED, () -> host.run(READS))));
         rule("tty");
         problem(ProblemCode.SUDO_NEEDS_TERMINAL, () -> host.run(READS));
         machine.program("sudo", "echo 'sudo: command not found' >&2; exit 127\n");
@@ -200,18 +216,28 @@ class SudoTest extends SshTest {
                 new Case("sudo: Authentication failed, try again.", 1, true, ProblemCode.SUDO_PASSWORD_WRONG),
                 new Case("sudo: 1 incorrect password attempt", 1, true, ProblemCode.SUDO_PASSWORD_WRONG),
                 new Case("Sorry, user homelab may not run sudo on node1.", 1, true, ProblemCode.SUDO_NOT_ALLOWED),
-                new Case("sudo: Account or password is expired, reset your password and try again", 0, false, ProblemCode.SUDO_NOT_ALLOWED),
+                new Case(
+                        "sudo: Account or password is expired, reset your password and try again",
+                        0,
+                        false,
+                        ProblemCode.SUDO_NOT_ALLOWED),
                 new Case("sudo: a terminal is required to read the password", 0, true, ProblemCode.SUDO_NEEDS_TERMINAL),
                 new Case("env: 'sudo': No such file or directory", 0, true, ProblemCode.SUDO_MISSING))) {
             Captured err = new Captured(Marks.fresh(), 100, signal -> {});
             byte[] bytes = one.said().getBytes(java.nio.charset.StandardCharsets.UTF_8);
             err.write(bytes, 0, bytes.length);
-            Conversation.Ended ended =
-                    new Conversation.Ended(false, one.prompts(), 1, null, new Captured(Marks.fresh(), 100, signal -> {}), err);
+            Conversation.Ended ended = new Conversation.Ended(
+                    false, one.prompts(), 1, null, new Captured(Marks.fresh(), 100, signal -> {}), err);
             Problem unasked = SudoRefusal.of(machine.access(BY_PASSWORD), ended, one.hadPassword());
             assertEquals(one.code(), unasked.code(), one.said());
-            assertEquals(one.code() == ProblemCode.SUDO_PASSWORD_MISSING, unasked.args().containsKey("code"), "the plan says that sudo asks for nothing");
-            assertEquals(Map.of("host", machine.access(BY_PASSWORD).host(), "user", TestMachine.USER), SudoRefusal.of(machine.access(BY_PASSWORD, TestMachine.USER, SUDO), ended, one.hadPassword()).args());
+            assertEquals(
+                    one.code() == ProblemCode.SUDO_PASSWORD_MISSING,
+                    unasked.args().containsKey("code"),
+                    "the plan says that sudo asks for nothing");
+            assertEquals(
+                    Map.of("host", machine.access(BY_PASSWORD).host(), "user", TestMachine.USER),
+                    SudoRefusal.of(machine.access(BY_PASSWORD, TestMachine.USER, SUDO), ended, one.hadPassword())
+                            .args());
         }
     }
 

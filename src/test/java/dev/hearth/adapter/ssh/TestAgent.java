@@ -25,7 +25,10 @@ import org.apache.sshd.common.signature.Signature;
 import org.apache.sshd.common.util.buffer.Buffer;
 import org.apache.sshd.common.util.buffer.ByteArrayBuffer;
 
-/** An SSH agent with RSA keys and those of a hardware token on a Unix socket (draft-ietf-sshm-ssh-agent: lists keys, signs with SHA-512). */
+/**
+ * An SSH agent with RSA keys and those of a hardware token on a Unix socket (draft-ietf-sshm-ssh-agent: lists keys,
+ * signs with SHA-512).
+ */
 final class TestAgent implements AutoCloseable {
     private static final byte FAILURE = 5;
     private static final byte REQUEST_IDENTITIES = 11;
@@ -89,10 +92,20 @@ final class TestAgent implements AutoCloseable {
             }
         } else if (kind == SIGN_REQUEST) {
             byte[] blob = request.getBytes();
-            KeyPair key = keys.stream().filter(one -> Arrays.equals(blob(one), blob)).findFirst().orElseThrow();
+            KeyPair key = keys.stream()
+                    .filter(one -> Arrays.equals(blob(one), blob))
+                    .findFirst()
+                    .orElseThrow();
             answer.putByte(SIGNED);
-            answer.putBytes(key.getPublic() instanceof SkED25519PublicKey token ? touched(token, key.getPrivate(), request.getBytes())
-                    : signature("rsa-sha2-512", BuiltinSignatures.rsaSHA512, key.getPrivate(), request.getBytes()).getCompactData());
+            answer.putBytes(
+                    key.getPublic() instanceof SkED25519PublicKey token
+                            ? touched(token, key.getPrivate(), request.getBytes())
+                            : signature(
+                                            "rsa-sha2-512",
+                                            BuiltinSignatures.rsaSHA512,
+                                            key.getPrivate(),
+                                            request.getBytes())
+                                    .getCompactData());
         } else {
             answer.putByte(FAILURE);
         }
@@ -115,7 +128,8 @@ final class TestAgent implements AutoCloseable {
         return MessageDigest.getInstance("SHA-256").digest(data);
     }
 
-    private static Buffer signature(String type, BuiltinSignatures algorithm, PrivateKey key, byte[] data) throws Exception {
+    private static Buffer signature(String type, BuiltinSignatures algorithm, PrivateKey key, byte[] data)
+            throws Exception {
         Signature signing = algorithm.create();
         signing.initSigner(null, key);
         signing.update(null, data);

@@ -17,7 +17,9 @@ import org.apache.sshd.common.config.keys.KeyUtils;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyEncryptionContext;
 import org.apache.sshd.common.config.keys.writer.openssh.OpenSSHKeyPairResourceWriter;
 
-/** Key pairs of the kinds that people have, made once for all tests, and written in the forms that people have them in. */
+/**
+ * Key pairs of the kinds that people have, made once for all tests, and written in the forms that people have them in.
+ */
 final class TestKeys {
     static final KeyPair ED25519 = pair("ssh-ed25519", 256);
     static final KeyPair ECDSA = pair("ecdsa-sha2-nistp256", 256);
@@ -52,20 +54,29 @@ final class TestKeys {
 
     /** PEM with PKCS#8 inside, as OpenSSL writes it. */
     static Path pem(Path file, KeyPair pair) throws IOException {
-        byte[] pkcs8 = pair.getPrivate() instanceof ECPrivateKey own ? withPublicHalf(own, pair) : pair.getPrivate().getEncoded();
-        String base64 = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(pkcs8);
+        byte[] pkcs8 = pair.getPrivate() instanceof ECPrivateKey own
+                ? withPublicHalf(own, pair)
+                : pair.getPrivate().getEncoded();
+        String base64 = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(pkcs8);
         return Files.writeString(file, "-----BEGIN PRIVATE KEY-----\n" + base64 + "\n-----END PRIVATE KEY-----\n");
     }
 
-    /** OpenSSL puts the public point into the key (RFC 5915, the optional field 1) and jsch needs it; the JDK leaves it out. For P-256. */
+    /**
+     * OpenSSL puts the public point into the key (RFC 5915, the optional field 1) and jsch needs it; the JDK leaves it
+     * out. For P-256.
+     */
     private static byte[] withPublicHalf(ECPrivateKey own, KeyPair pair) {
-        byte[] head = HexFormat.of().parseHex("308187020100301306072a8648ce3d020106082a8648ce3d030107046d306b0201010420");
+        byte[] head =
+                HexFormat.of().parseHex("308187020100301306072a8648ce3d020106082a8648ce3d030107046d306b0201010420");
         byte[] point = pair.getPublic().getEncoded();
         byte[] scalar = own.getS().toByteArray();
         ByteBuffer der = ByteBuffer.allocate(head.length + 32 + 4 + 66);
         der.put(head).position(head.length + 32 - Math.min(32, scalar.length));
         der.put(scalar, Math.max(0, scalar.length - 32), Math.min(32, scalar.length));
-        return der.put(HexFormat.of().parseHex("a1440342")).put(point, point.length - 66, 66).array();
+        return der.put(HexFormat.of().parseHex("a1440342"))
+                .put(point, point.length - 66, 66)
+                .array();
     }
 
     /** PEM of old: PKCS#1, which is the inside of PKCS#8 for RSA with 2048 bits. */
@@ -73,7 +84,9 @@ final class TestKeys {
         byte[] pkcs8 = rsa.getPrivate().getEncoded();
         ByteArrayOutputStream inner = new ByteArrayOutputStream();
         inner.write(pkcs8, 26, pkcs8.length - 26);
-        String base64 = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII)).encodeToString(inner.toByteArray());
-        return Files.writeString(file, "-----BEGIN RSA PRIVATE KEY-----\n" + base64 + "\n-----END RSA PRIVATE KEY-----\n");
+        String base64 = Base64.getMimeEncoder(64, "\n".getBytes(StandardCharsets.US_ASCII))
+                .encodeToString(inner.toByteArray());
+        return Files.writeString(
+                file, "-----BEGIN RSA PRIVATE KEY-----\n" + base64 + "\n-----END RSA PRIVATE KEY-----\n");
     }
 }

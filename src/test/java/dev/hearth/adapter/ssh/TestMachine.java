@@ -24,8 +24,8 @@ import org.apache.sshd.server.SshServer;
 import org.apache.sshd.server.command.Command;
 
 /**
- * A machine with an SSH server on loopback, a real shell behind it, and a folder of played programs before the real ones on
- * its PATH.
+ * A machine with an SSH server on loopback, a real shell behind it, and a folder of played programs before the real
+ * ones on its PATH.
  */
 final class TestMachine implements AutoCloseable {
     static final String USER = "homelab";
@@ -38,6 +38,7 @@ final class TestMachine implements AutoCloseable {
     final List<String> lines = new CopyOnWriteArrayList<>();
     /** One permit for each command that has begun. */
     final Semaphore begun = new Semaphore(0);
+
     final Set<PublicKey> authorized = ConcurrentHashMap.newKeySet();
     final AtomicInteger logins = new AtomicInteger();
     final AtomicInteger refusals = new AtomicInteger();
@@ -46,10 +47,12 @@ final class TestMachine implements AutoCloseable {
         this.folder = folder;
         this.bin = Files.createDirectories(folder.resolve("bin"));
         server.setHost("127.0.0.1");
-        server.setKeyPairProvider(KeyPairProvider.wrap(hostKeys.length == 0 ? new KeyPair[] {TestKeys.ED25519} : hostKeys));
-        server.setPasswordAuthenticator((user, password, session) -> judge(user.equals(USER) && password.equals(PASSWORD)));
-        server.setPublickeyAuthenticator((user, key, session) ->
-                judge(authorized.stream().anyMatch(known -> KeyUtils.compareKeys(known, key))));
+        server.setKeyPairProvider(
+                KeyPairProvider.wrap(hostKeys.length == 0 ? new KeyPair[] {TestKeys.ED25519} : hostKeys));
+        server.setPasswordAuthenticator(
+                (user, password, session) -> judge(user.equals(USER) && password.equals(PASSWORD)));
+        server.setPublickeyAuthenticator(
+                (user, key, session) -> judge(authorized.stream().anyMatch(known -> KeyUtils.compareKeys(known, key))));
         server.setCommandFactory((channel, line) -> command(line));
     }
 

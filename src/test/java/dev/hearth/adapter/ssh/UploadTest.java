@@ -74,7 +74,12 @@ class UploadTest extends SshTest {
         Files.createDirectories(target.getParent());
         Files.writeString(target, "old");
         Path empty = Files.createFile(folder.resolve("empty"));
-        host.upload(empty, target.toString(), "0600", "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855", Transfer.ignored());
+        host.upload(
+                empty,
+                target.toString(),
+                "0600",
+                "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
+                Transfer.ignored());
         assertEquals(0, Files.size(target));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(target)));
     }
@@ -97,7 +102,9 @@ class UploadTest extends SshTest {
         upload();
         assertArrayEquals(Files.readAllBytes(source), Files.readAllBytes(target));
         machine.program("sha256sum", "cat > /dev/null; echo '0123  -'\n");
-        assertEquals("found=0123", problem(ProblemCode.UPLOAD_CORRUPT, () -> upload()).detail());
+        assertEquals(
+                "found=0123",
+                problem(ProblemCode.UPLOAD_CORRUPT, () -> upload()).detail());
     }
 
     @Test
@@ -114,7 +121,9 @@ class UploadTest extends SshTest {
 
     @Test
     void aDiskWithoutRoomIsNamedBeforeAnythingIsSent() throws Exception {
-        machine.program("df", "echo 'Filesystem 1024-blocks Used Available Capacity Mounted on'; echo '/dev/sda1 100 90 2048 98% /'\n");
+        machine.program(
+                "df",
+                "echo 'Filesystem 1024-blocks Used Available Capacity Mounted on'; echo '/dev/sda1 100 90 2048 98% /'\n");
         Problem full = problem(ProblemCode.DISK_FULL, () -> upload());
         assertEquals("3.0 MiB", full.args().get("needed"));
         assertEquals("2.0 MiB", full.args().get("free"));
@@ -159,11 +168,13 @@ class UploadTest extends SshTest {
     void aCutCableLeavesTheOldFileAndNothingElse() throws Exception {
         Files.createDirectories(target.getParent());
         Files.writeString(target, "old");
-        Problem lost = problem(ProblemCode.SSH_CONNECTION_LOST, () -> host.upload(source, target.toString(), "0755", sum, (bytes, total) -> {
-            if (bytes > total / 2) {
-                machine.cut();
-            }
-        }));
+        Problem lost = problem(
+                ProblemCode.SSH_CONNECTION_LOST,
+                () -> host.upload(source, target.toString(), "0755", sum, (bytes, total) -> {
+                    if (bytes > total / 2) {
+                        machine.cut();
+                    }
+                }));
         assertEquals(Retry.SOON, lost.retry());
         awaitAlone();
         assertEquals("old", Files.readString(target));

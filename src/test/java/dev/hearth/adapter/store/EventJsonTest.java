@@ -25,8 +25,11 @@ import org.junit.jupiter.api.Test;
 class EventJsonTest {
     private static final StepId STEP = StepId.of("node1/facts");
     private static final Instant AT = Instant.parse("2026-11-22T10:00:00.123456789Z");
-    static final Problem PROBLEM = Problem.blocking(ProblemCode.DISK_FULL, Map.of("host", "node1", "path", "/var \"x\"\n")).at(Field.node(0, "host"))
-            .detail("ENOSPC").retry(Retry.NEVER);
+    static final Problem PROBLEM = Problem.blocking(
+                    ProblemCode.DISK_FULL, Map.of("host", "node1", "path", "/var \"x\"\n"))
+            .at(Field.node(0, "host"))
+            .detail("ENOSPC")
+            .retry(Retry.NEVER);
     private static final List<Change> CHANGES = List.of(new Change(Change.Verb.UPLOAD, "/usr/local/bin/k3s", "node1"));
     static final List<Event> EVENTS = List.of(
             new Event.RunStarted("0123456789abcdef", Event.Mode.DRY_RUN, List.of(STEP, StepId.of("b"))),
@@ -59,7 +62,10 @@ class EventJsonTest {
             kinds.add(event.getClass());
         }
         Set<Class<?>> all = Arrays.stream(Event.class.getPermittedSubclasses())
-                .flatMap(kind -> kind.isSealed() ? Arrays.stream(kind.getPermittedSubclasses()) : java.util.stream.Stream.of(kind)).collect(Collectors.toSet());
+                .flatMap(kind -> kind.isSealed()
+                        ? Arrays.stream(kind.getPermittedSubclasses())
+                        : java.util.stream.Stream.of(kind))
+                .collect(Collectors.toSet());
         assertEquals(all, kinds, "each kind has an example here");
     }
 
@@ -81,24 +87,39 @@ class EventJsonTest {
 
     @Test
     void whatANewerVersionAddsIsPassedOver() {
-        assertEquals(Optional.empty(), json.entry("{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"step-rested\",\"step\":\"a\"}"));
-        assertEquals(Optional.empty(), json.entry("{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"world-ended\"}"));
         assertEquals(
-                Optional.of(new Entry(1, Instant.parse("2026-11-22T10:00:00Z"), new Event.StepCancelled(StepId.of("a")))),
-                json.entry("{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"step-cancelled\",\"step\":\"a\",\"mood\":\"bad\"}"));
+                Optional.empty(),
+                json.entry("{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"step-rested\",\"step\":\"a\"}"));
+        assertEquals(
+                Optional.empty(), json.entry("{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"world-ended\"}"));
+        assertEquals(
+                Optional.of(
+                        new Entry(1, Instant.parse("2026-11-22T10:00:00Z"), new Event.StepCancelled(StepId.of("a")))),
+                json.entry(
+                        "{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"step-cancelled\",\"step\":\"a\",\"mood\":\"bad\"}"));
     }
 
     @Test
     void aFailureOfAKindThatOnlyANewerVersionKnowsIsStillAFailure() {
-        String line = json.line(new Entry(1, AT, new Event.StepFailed(STEP, PROBLEM))).replace("disk-full", "disk-on-fire");
-        Event.StepFailed failed = (Event.StepFailed) json.entry(line).orElseThrow().event();
+        String line =
+                json.line(new Entry(1, AT, new Event.StepFailed(STEP, PROBLEM))).replace("disk-full", "disk-on-fire");
+        Event.StepFailed failed =
+                (Event.StepFailed) json.entry(line).orElseThrow().event();
         assertEquals(ProblemCode.UNEXPECTED, failed.problem().code());
         assertEquals("disk-on-fire", failed.problem().args().get("code"));
     }
 
     @Test
     void noiseIsNoEntry() {
-        for (String noise : List.of("", "{", "[]", "null", "17", "\u0000\u0000\u0000", "{\"seq\":\"x\"}", "{\"seq\":1,\"at\":\"yesterday\",\"event\":\"step-probing\",\"step\":\"a\"}",
+        for (String noise : List.of(
+                "",
+                "{",
+                "[]",
+                "null",
+                "17",
+                "\u0000\u0000\u0000",
+                "{\"seq\":\"x\"}",
+                "{\"seq\":1,\"at\":\"yesterday\",\"event\":\"step-probing\",\"step\":\"a\"}",
                 "{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"step-probing\",\"step\":\"Not An Id\"}",
                 "{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"run-ended\",\"outcome\":\"ready\",\"took\":\"long\"}")) {
             assertEquals(Optional.empty(), json.entry(noise), noise);

@@ -56,7 +56,9 @@ class FileJournalTest {
     @Test
     void thePastIsToldWithoutProgress() throws Exception {
         write(entries);
-        List<Entry> without = entries.stream().filter(entry -> !(entry.event() instanceof Event.StepProgress)).toList();
+        List<Entry> without = entries.stream()
+                .filter(entry -> !(entry.event() instanceof Event.StepProgress))
+                .toList();
         assertEquals(entries.size() - 1, without.size());
         assertEquals(without, FileJournal.past(file));
     }
@@ -84,18 +86,27 @@ class FileJournalTest {
         int lastLine = new String(whole, StandardCharsets.UTF_8).lastIndexOf('\n', whole.length - 2) + 1;
         for (int length = lastLine; length < whole.length; length++) {
             Files.write(file, java.util.Arrays.copyOf(whole, length));
-            assertEquals(new FileJournal.Contents(entries.subList(0, 2), 0, length > lastLine), FileJournal.contents(file));
+            assertEquals(
+                    new FileJournal.Contents(entries.subList(0, 2), 0, length > lastLine), FileJournal.contents(file));
             write(entries.subList(2, 4));
-            assertEquals(new FileJournal.Contents(entries.subList(0, 4), 0, false), FileJournal.contents(file), "torn at " + length);
+            assertEquals(
+                    new FileJournal.Contents(entries.subList(0, 4), 0, false),
+                    FileJournal.contents(file),
+                    "torn at " + length);
         }
     }
 
     @Test
     void linesThatItDoesNotKnowAreCountedAndKept() throws Exception {
         write(entries.subList(0, 1));
-        Files.writeString(file, "{\"seq\":2,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"of-tomorrow\"}\n\u0000\u0000\n", StandardOpenOption.APPEND);
+        Files.writeString(
+                file,
+                "{\"seq\":2,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"of-tomorrow\"}\n\u0000\u0000\n",
+                StandardOpenOption.APPEND);
         write(entries.subList(2, 3));
-        assertEquals(new FileJournal.Contents(List.of(entries.get(0), entries.get(2)), 2, false), FileJournal.contents(file));
+        assertEquals(
+                new FileJournal.Contents(List.of(entries.get(0), entries.get(2)), 2, false),
+                FileJournal.contents(file));
         assertTrue(Files.readString(file).contains("of-tomorrow"));
     }
 
@@ -119,15 +130,27 @@ class FileJournalTest {
     @Test
     void whatCannotBeWrittenIsAProblem() throws IOException {
         Files.createDirectories(file);
-        assertEquals(ProblemCode.JOURNAL_UNWRITABLE, assertThrows(ProblemException.class, () -> FileJournal.open(file)).problem().code());
-        assertEquals(ProblemCode.JOURNAL_UNREADABLE, assertThrows(ProblemException.class, () -> FileJournal.contents(file)).problem().code());
+        assertEquals(
+                ProblemCode.JOURNAL_UNWRITABLE,
+                assertThrows(ProblemException.class, () -> FileJournal.open(file))
+                        .problem()
+                        .code());
+        assertEquals(
+                ProblemCode.JOURNAL_UNREADABLE,
+                assertThrows(ProblemException.class, () -> FileJournal.contents(file))
+                        .problem()
+                        .code());
     }
 
     @Test
     void aClosedJournalTakesNothing() throws Exception {
         FileJournal journal = FileJournal.open(file);
         journal.close();
-        assertEquals(ProblemCode.JOURNAL_UNWRITABLE, assertThrows(ProblemException.class, () -> journal.append(entries)).problem().code());
+        assertEquals(
+                ProblemCode.JOURNAL_UNWRITABLE,
+                assertThrows(ProblemException.class, () -> journal.append(entries))
+                        .problem()
+                        .code());
         assertFalse(Files.size(file) > 0);
     }
 }

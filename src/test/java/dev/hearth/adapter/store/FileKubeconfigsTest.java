@@ -74,14 +74,19 @@ class FileKubeconfigsTest {
 
     @BeforeEach
     void open() {
-        kubeconfigs = new FileKubeconfigs(Map.of(), home, Clock.fixed(Instant.parse("2026-11-22T12:00:00Z"), ZoneOffset.UTC));
+        kubeconfigs =
+                new FileKubeconfigs(Map.of(), home, Clock.fixed(Instant.parse("2026-11-22T12:00:00Z"), ZoneOffset.UTC));
     }
 
     @Test
     void theFileIsTheFirstThatKubectlWouldWriteTo() {
         assertEquals(home.resolve(".kube/config"), kubeconfigs.defaultFile());
-        assertEquals(Path.of("/a"), new FileKubeconfigs(Map.of("KUBECONFIG", "/a" + File.pathSeparator + "/b"), home).defaultFile());
-        assertEquals(Path.of("/b"), new FileKubeconfigs(Map.of("KUBECONFIG", File.pathSeparator + "/b"), home).defaultFile());
+        assertEquals(
+                Path.of("/a"),
+                new FileKubeconfigs(Map.of("KUBECONFIG", "/a" + File.pathSeparator + "/b"), home).defaultFile());
+        assertEquals(
+                Path.of("/b"),
+                new FileKubeconfigs(Map.of("KUBECONFIG", File.pathSeparator + "/b"), home).defaultFile());
         assertEquals(home.resolve(".kube/config"), new FileKubeconfigs(Map.of("KUBECONFIG", ""), home).defaultFile());
     }
 
@@ -179,7 +184,8 @@ class FileKubeconfigsTest {
         kubeconfigs.renew(own, "home", OURS);
         assertFalse(Files.exists(users), "nobody asked for it there");
         kubeconfigs.merge(users, "home", OURS);
-        Files.writeString(users, Files.readString(users).replace("    user: home\n", "    user: home\n    namespace: media\n"));
+        Files.writeString(
+                users, Files.readString(users).replace("    user: home\n", "    user: home\n    namespace: media\n"));
         kubeconfigs.renew(own, "home", later);
         assertTrue(kubeconfigs.contains(own, "home", later));
         assertTrue(kubeconfigs.contains(users, "home", later));
@@ -190,21 +196,44 @@ class FileKubeconfigsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"just words", "[a, b]", "kind: [", "clusters: {home: {}}", "users: [1]", "kind: Deployment\napiVersion: apps/v1", "colour: red", "a: &a [1]\nusers: *a"})
+    @ValueSource(
+            strings = {
+                "just words",
+                "[a, b]",
+                "kind: [",
+                "clusters: {home: {}}",
+                "users: [1]",
+                "kind: Deployment\napiVersion: apps/v1",
+                "colour: red",
+                "a: &a [1]\nusers: *a"
+            })
     void leavesAFileThatIsNoneAlone(String text) throws Exception {
         Path file = Files.writeString(home.resolve("config"), text);
 
-        assertEquals(ProblemCode.KUBECONFIG_UNREADABLE,
-                assertThrows(ProblemException.class, () -> kubeconfigs.merge(file, "home", OURS)).problem().code());
-        assertEquals(ProblemCode.KUBECONFIG_UNREADABLE,
-                assertThrows(ProblemException.class, () -> kubeconfigs.contains(file, "home", OURS)).problem().code());
+        assertEquals(
+                ProblemCode.KUBECONFIG_UNREADABLE,
+                assertThrows(ProblemException.class, () -> kubeconfigs.merge(file, "home", OURS))
+                        .problem()
+                        .code());
+        assertEquals(
+                ProblemCode.KUBECONFIG_UNREADABLE,
+                assertThrows(ProblemException.class, () -> kubeconfigs.contains(file, "home", OURS))
+                        .problem()
+                        .code());
         assertEquals(text, Files.readString(file));
         assertEquals(List.of(file), entries());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\n", "# nothing yet\n", "apiVersion: v1\nkind: Config\n", "clusters:\nusers:\ncontexts:\ncurrent-context: ''\n",
-        "{\"kind\": \"Config\", \"users\": []}"})
+    @ValueSource(
+            strings = {
+                "",
+                "\n",
+                "# nothing yet\n",
+                "apiVersion: v1\nkind: Config\n",
+                "clusters:\nusers:\ncontexts:\ncurrent-context: ''\n",
+                "{\"kind\": \"Config\", \"users\": []}"
+            })
     void addsToAFileWithoutClusters(String text) throws Exception {
         Path file = Files.writeString(home.resolve("config"), text);
         kubeconfigs.merge(file, "home", OURS);
@@ -214,7 +243,8 @@ class FileKubeconfigsTest {
 
     @Test
     void followsALink() throws Exception {
-        Path real = Files.writeString(Files.createDirectory(home.resolve("dotfiles")).resolve("kube"), THEIRS);
+        Path real = Files.writeString(
+                Files.createDirectory(home.resolve("dotfiles")).resolve("kube"), THEIRS);
         Path link = Files.createSymbolicLink(home.resolve("config"), real);
         kubeconfigs.merge(link, "home", OURS);
         assertTrue(Files.isSymbolicLink(link));

@@ -66,10 +66,12 @@ class FolderClusterStoreTest {
         Files.setLastModifiedTime(root.resolve("_unnamed/draft.yaml"), FileTime.from(old.minusSeconds(60)));
         Files.createDirectories(root.resolve("not-ours"));
 
-        assertEquals(List.of(
-                new ClusterStore.Saved("two", NOW, Optional.empty(), 2, Optional.empty()),
-                new ClusterStore.Saved("one", old, Optional.of(NOW), 0, Optional.empty()),
-                new ClusterStore.Saved("", old.minusSeconds(60), Optional.empty(), 0, Optional.empty())), store.list());
+        assertEquals(
+                List.of(
+                        new ClusterStore.Saved("two", NOW, Optional.empty(), 2, Optional.empty()),
+                        new ClusterStore.Saved("one", old, Optional.of(NOW), 0, Optional.empty()),
+                        new ClusterStore.Saved("", old.minusSeconds(60), Optional.empty(), 0, Optional.empty())),
+                store.list());
         assertEquals(List.of(), store.unread());
     }
 
@@ -82,7 +84,9 @@ class FolderClusterStoreTest {
         store.looked("home", look);
         store.looked("home", new LastLook(NOW.plusSeconds(30), Health.Level.HEALTHY, 3, 3));
         assertEquals(Optional.of(look), store.list().getFirst().looked());
-        for (LastLook news : List.of(new LastLook(NOW.plusSeconds(31), Health.Level.DEGRADED, 3, 3), new LastLook(NOW.plusSeconds(32), Health.Level.DEGRADED, 2, 3),
+        for (LastLook news : List.of(
+                new LastLook(NOW.plusSeconds(31), Health.Level.DEGRADED, 3, 3),
+                new LastLook(NOW.plusSeconds(32), Health.Level.DEGRADED, 2, 3),
                 new LastLook(NOW.plusSeconds(92), Health.Level.DEGRADED, 2, 3))) {
             store.looked("home", news);
             assertEquals(Optional.of(news), store.list().getFirst().looked());
@@ -107,18 +111,25 @@ class FolderClusterStoreTest {
         store.save(named("home"));
         assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(home.resolve("share"))));
         assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(store.folder("home"))));
-        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(store.folder("home").resolve("draft.yaml"))));
+        assertEquals(
+                "rw-------",
+                PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(store.folder("home").resolve("draft.yaml"))));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "\u0000\u0001\u0002", "name: [home", "name: home\nnodes: 3\n", "colour: red\n", "schema: 0\n"})
+    @ValueSource(
+            strings = {"", "\u0000\u0001\u0002", "name: [home", "name: home\nnodes: 3\n", "colour: red\n", "schema: 0\n"
+            })
     void setsADamagedDraftAsideAndKeepsTheOthers(String damaged) throws Exception {
         store.save(named("fine"));
         store.save(named("home"));
         Path draft = store.folder("home").resolve("draft.yaml");
         Files.writeString(draft, damaged);
 
-        assertEquals(List.of("fine"), store.list().stream().map(ClusterStore.Saved::name).toList());
+        assertEquals(
+                List.of("fine"),
+                store.list().stream().map(ClusterStore.Saved::name).toList());
 
         Path kept = draft.resolveSibling("draft.yaml.corrupt-20261122-120000-123");
         assertEquals(damaged, Files.readString(kept));
@@ -133,9 +144,12 @@ class FolderClusterStoreTest {
     void saysThatADamagedDraftWasSetAsideWhenItIsLoaded() throws Exception {
         store.save(named("home"));
         Files.writeString(store.folder("home").resolve("draft.yaml"), "- no draft\n");
-        assertEquals(ProblemCode.STORE_CORRUPT, problem(() -> store.load("home")).code());
-        assertEquals(ProblemCode.STORE_MISSING, problem(() -> store.load("home")).code());
-        assertEquals(ProblemCode.STORE_MISSING, problem(() -> store.load("never")).code());
+        assertEquals(
+                ProblemCode.STORE_CORRUPT, problem(() -> store.load("home")).code());
+        assertEquals(
+                ProblemCode.STORE_MISSING, problem(() -> store.load("home")).code());
+        assertEquals(
+                ProblemCode.STORE_MISSING, problem(() -> store.load("never")).code());
     }
 
     @Test
@@ -150,7 +164,9 @@ class FolderClusterStoreTest {
         assertEquals(ProblemCode.STORE_NEWER, problem(() -> store.load("home")).code());
         assertEquals(List.of(ProblemCode.STORE_NEWER), codes(store.unread()));
         assertEquals(newer, Files.readString(draft));
-        assertEquals(ProblemCode.STORE_NEWER, problem(() -> store.save(named("home"))).code());
+        assertEquals(
+                ProblemCode.STORE_NEWER,
+                problem(() -> store.save(named("home"))).code());
         assertEquals(newer, Files.readString(draft));
     }
 
@@ -158,7 +174,9 @@ class FolderClusterStoreTest {
     void finishesARenameThatWasCutOff() throws Exception {
         store.save(named("h"));
         Files.writeString(store.folder("h").resolve("draft.yaml"), PlanWriter.write(named("home")));
-        assertEquals(List.of("home"), store.list().stream().map(ClusterStore.Saved::name).toList());
+        assertEquals(
+                List.of("home"),
+                store.list().stream().map(ClusterStore.Saved::name).toList());
         assertEquals(named("home"), store.load("home"));
         assertFalse(Files.exists(root.resolve("h")));
     }
@@ -168,7 +186,9 @@ class FolderClusterStoreTest {
         store.save(named("h"));
         store.folder("home");
         Files.createFile(root.resolve("home/draft.yaml.corrupt-1"));
-        assertEquals(ProblemCode.STORE_NAME_TAKEN, problem(() -> store.rename("h", named("home"))).code());
+        assertEquals(
+                ProblemCode.STORE_NAME_TAKEN,
+                problem(() -> store.rename("h", named("home"))).code());
         assertEquals(named("h"), store.load("h"));
         assertTrue(Files.exists(root.resolve("home/draft.yaml.corrupt-1")));
     }
@@ -176,10 +196,15 @@ class FolderClusterStoreTest {
     @Test
     void saysWhenNothingCanBeWritten() throws Exception {
         // A home under a file, and one in a file system that takes no files: also root cannot write there.
-        for (Path blocked : List.of(Files.createFile(home.resolve("file")).resolve("clusters"), Path.of("/proc/hearth"))) {
+        for (Path blocked :
+                List.of(Files.createFile(home.resolve("file")).resolve("clusters"), Path.of("/proc/hearth"))) {
             ClusterStore there = new FolderClusterStore(blocked);
-            assertEquals(ProblemCode.STORE_UNWRITABLE, problem(() -> there.save(named("home"))).code());
-            assertEquals(ProblemCode.STORE_UNWRITABLE, problem(() -> there.folder("home")).code());
+            assertEquals(
+                    ProblemCode.STORE_UNWRITABLE,
+                    problem(() -> there.save(named("home"))).code());
+            assertEquals(
+                    ProblemCode.STORE_UNWRITABLE,
+                    problem(() -> there.folder("home")).code());
             assertEquals(List.of(), there.list());
         }
     }

@@ -23,8 +23,10 @@ class FoldersTest {
             Windows 11 | -                                            | /h/AppData/Roaming/Hearth/Config | /h/AppData/Roaming/Hearth/Data | /h/AppData/Local/Hearth/Cache | /h/AppData/Local/Hearth/State
             """)
     void followTheCustomsOfTheSystem(String os, String variables, Path config, Path data, Path cache, Path state) {
-        Map<String, String> env = Arrays.stream(variables.split(",")).filter(each -> each.contains("="))
-                .collect(Collectors.toMap(each -> each.substring(0, each.indexOf('=')), each -> each.substring(each.indexOf('=') + 1)));
+        Map<String, String> env = Arrays.stream(variables.split(","))
+                .filter(each -> each.contains("="))
+                .collect(Collectors.toMap(
+                        each -> each.substring(0, each.indexOf('=')), each -> each.substring(each.indexOf('=') + 1)));
 
         assertEquals(new Folders(config, data, cache, state), Folders.of(os, env, Path.of("/h")));
     }

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KnownSumsFileTest {
     private static final String SUM = "ab".repeat(32);
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
+
     private Path file;
 
     @BeforeEach

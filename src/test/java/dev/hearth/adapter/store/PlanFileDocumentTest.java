@@ -40,14 +40,26 @@ class PlanFileDocumentTest {
     @MethodSource("sections")
     void explainsEveryKeyAndNoOther(String heading, List<String> keys) throws Exception {
         String document = Files.readString(DOCUMENT);
-        String section = document.substring(document.indexOf("\n## " + heading + "\n") + 1).split("\n## ")[0];
-        assertEquals(keys, Pattern.compile("^\\| `([^`]+)` \\| \\S", Pattern.MULTILINE).matcher(section).results().map(row -> row.group(1)).toList());
+        String section = document.substring(document.indexOf("\n## " + heading + "\n") + 1)
+                .split("\n## ")[0];
+        assertEquals(
+                keys,
+                Pattern.compile("^\\| `([^`]+)` \\| \\S", Pattern.MULTILINE)
+                        .matcher(section)
+                        .results()
+                        .map(row -> row.group(1))
+                        .toList());
     }
 
     @Test
     void givesAnExampleThatReads(@TempDir Path folder) throws Exception {
-        MatchResult example = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL).matcher(Files.readString(DOCUMENT)).results().findFirst().orElseThrow();
-        PlanFiles.Read read = new YamlPlanFiles().read(Files.writeString(folder.resolve("plan.yaml"), example.group(1)));
+        MatchResult example = Pattern.compile("```yaml\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(DOCUMENT))
+                .results()
+                .findFirst()
+                .orElseThrow();
+        PlanFiles.Read read =
+                new YamlPlanFiles().read(Files.writeString(folder.resolve("plan.yaml"), example.group(1)));
         assertEquals(List.of(), read.problems());
         assertFalse(read.draft().nodes().isEmpty());
     }

@@ -41,12 +41,23 @@ class PlanFileNodesTest {
                 """);
         ClusterDraft before = files.read(plan).draft();
         List<ClusterDraft.Node> nodes = new ArrayList<>(before.nodes().subList(1, 2));
-        nodes.add(new ClusterDraft.Node("node3", "192.168.5.13", "", "agent", "", new ClusterDraft.Ssh("bob", "", "", folder + "/keys/bob", "", "")));
+        nodes.add(new ClusterDraft.Node(
+                "node3",
+                "192.168.5.13",
+                "",
+                "agent",
+                "",
+                new ClusterDraft.Ssh("bob", "", "", folder + "/keys/bob", "", "")));
 
         assertTrue(files.writeNodes(plan, nodes));
-        assertEquals(before.withNodes(nodes).withDecisions(new Decisions(Set.of("node10/os.virt", "cluster/node1"), Set.of("node2/old.vip"))), files.read(plan).draft());
+        assertEquals(
+                before.withNodes(nodes)
+                        .withDecisions(
+                                new Decisions(Set.of("node10/os.virt", "cluster/node1"), Set.of("node2/old.vip"))),
+                files.read(plan).draft());
         String text = Files.readString(plan);
-        for (String kept : List.of("# at home", "# ours", "# the end", "# by itself", "key: keys/id", "key: keys/bob")) {
+        for (String kept :
+                List.of("# at home", "# ours", "# the end", "# by itself", "key: keys/id", "key: keys/bob")) {
             assertTrue(text.contains(kept), () -> kept + " in\n" + text);
         }
         assertEquals(-1, text.indexOf("192.168.5.11"), text);
@@ -65,14 +76,18 @@ class PlanFileNodesTest {
     @Test
     void aPlanWithoutAListOfNodesGetsOne() throws Exception {
         Path plan = write("name: home\n");
-        List<ClusterDraft.Node> nodes = List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty()));
+        List<ClusterDraft.Node> nodes =
+                List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty()));
         assertEquals(false, files.writeNodes(plan, nodes));
         assertEquals(nodes, files.read(plan).draft().nodes());
     }
 
     @Test
     void aHighlyAvailableArgoCdIsAskedForInALine() throws Exception {
-        for (String mine : List.of("name: home # mine", "name: home # mine\nargo-cd:\n  high-availability: no # for now\n", "name: home # mine\nargo-cd: {high-availability: \"no\"}\n")) {
+        for (String mine : List.of(
+                "name: home # mine",
+                "name: home # mine\nargo-cd:\n  high-availability: no # for now\n",
+                "name: home # mine\nargo-cd: {high-availability: \"no\"}\n")) {
             Path plan = write(mine);
             assertTrue(files.writeHighAvailability(plan));
             assertEquals("yes", files.read(plan).draft().platform().highAvailability());

@@ -82,22 +82,50 @@ class PlanFileReadTest {
 
         ClusterDraft draft = new ClusterDraft(
                 "home",
-                new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1, 9.9.9.9", "192.168.5.100-192.168.5.150",
-                        "192.168.5.200", "192.168.5.201-192.168.5.220", "192.168.5.201", "k3s.home.example.com"),
+                new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1, 9.9.9.9",
+                        "192.168.5.100-192.168.5.150",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        "k3s.home.example.com"),
                 new ClusterDraft.Ssh("homelab", "22", "key", "~/.ssh/id_ed25519", "password", "me@gate:2222"),
                 List.of(
                         new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty()),
-                        new ClusterDraft.Node("node2", "two.home", "192.168.5.12", "agent", "eth1",
-                                new ClusterDraft.Ssh("", "2222", "", folder.resolve("id").toString(), "", ""))),
-                new ClusterDraft.Platform("platform",
-                        new ClusterDraft.Certificates("home.example.com", "ann@example.com", "route53",
+                        new ClusterDraft.Node(
+                                "node2",
+                                "two.home",
+                                "192.168.5.12",
+                                "agent",
+                                "eth1",
+                                new ClusterDraft.Ssh(
+                                        "", "2222", "", folder.resolve("id").toString(), "", ""))),
+                new ClusterDraft.Platform(
+                        "platform",
+                        new ClusterDraft.Certificates(
+                                "home.example.com",
+                                "ann@example.com",
+                                "route53",
                                 new ClusterDraft.Route53("AKIAIOSFODNN7EXAMPLE", "Z0123456789ABC", "eu-central-1"),
                                 new ClusterDraft.Rfc2136("ns1.example.com:5353", "hearth.", "hmac-sha256")),
-                        new ClusterDraft.Git("ssh", "git@git.home:home.git", "main", folder.resolve("deploy").toString(), "ann", "PEM"),
+                        new ClusterDraft.Git(
+                                "ssh",
+                                "git@git.home:home.git",
+                                "main",
+                                folder.resolve("deploy").toString(),
+                                "ann",
+                                "PEM"),
                         new ClusterDraft.Recovery(folder.resolve("kit.age").toString(), "USB stick", ""),
-                        List.of(new ClusterDraft.Service("nas", "192.168.5.30", "5000", "https")), "no"),
-                new ClusterDraft.Advanced("http://192.168.5.1:8080/", folder.resolveSibling("releases.yaml").toString(), "keep",
-                        new TreeMap<>(java.util.Map.of("ghcr.io", List.of("http://192.168.5.1:5000"), "*", List.of())), new ClusterDraft.Acme("https://ca.home/staging", "https://ca.home/production", "PEM")),
+                        List.of(new ClusterDraft.Service("nas", "192.168.5.30", "5000", "https")),
+                        "no"),
+                new ClusterDraft.Advanced(
+                        "http://192.168.5.1:8080/",
+                        folder.resolveSibling("releases.yaml").toString(),
+                        "keep",
+                        new TreeMap<>(java.util.Map.of("ghcr.io", List.of("http://192.168.5.1:5000"), "*", List.of())),
+                        new ClusterDraft.Acme("https://ca.home/staging", "https://ca.home/production", "PEM")),
                 new Decisions(Set.of("node1/res.mem"), Set.of("node2/old.vip")));
         assertEquals(List.of(), read.problems());
         assertEquals(draft, read.draft());
@@ -150,7 +178,8 @@ class PlanFileReadTest {
             '"": x'                              | KEY_UNKNOWN   | ''''''                  | ''      | ssh        | 1 | 1
             """)
     void namesWhatIsWrongAtItsField(
-            String text, ProblemCode code, String field, String found, String other, String line, String column) throws Exception {
+            String text, ProblemCode code, String field, String found, String other, String line, String column)
+            throws Exception {
         List<Problem> problems = read(text).problems();
 
         assertEquals(1, problems.size(), problems::toString);
@@ -159,7 +188,9 @@ class PlanFileReadTest {
         assertEquals(field, java.util.Objects.requireNonNull(problem.field()).path());
         assertEquals(found, problem.args().get("found"));
         assertEquals(other, problem.args().get(code == ProblemCode.KEY_UNKNOWN ? "suggestion" : "required"));
-        assertEquals(line + ":" + column, problem.args().get("line") + ":" + problem.args().get("column"));
+        assertEquals(
+                line + ":" + column,
+                problem.args().get("line") + ":" + problem.args().get("column"));
         assertTrue(problem.blocks());
     }
 
@@ -175,10 +206,16 @@ class PlanFileReadTest {
                 accepted: [{a: b}, node1/res.mem]
                 """);
 
-        assertEquals(List.of("netwrok", "ssh", "nodes[0]", "nodes[1].hots", "accepted[0]"),
-                read.problems().stream().map(problem -> java.util.Objects.requireNonNull(problem.field()).path()).toList());
+        assertEquals(
+                List.of("netwrok", "ssh", "nodes[0]", "nodes[1].hots", "accepted[0]"),
+                read.problems().stream()
+                        .map(problem -> java.util.Objects.requireNonNull(problem.field())
+                                .path())
+                        .toList());
         assertEquals("home", read.draft().name());
-        assertEquals(List.of("", "node2"), read.draft().nodes().stream().map(ClusterDraft.Node::name).toList());
+        assertEquals(
+                List.of("", "node2"),
+                read.draft().nodes().stream().map(ClusterDraft.Node::name).toList());
         assertEquals("192.168.5.13", read.draft().nodes().get(1).host());
         assertEquals(Set.of("node1/res.mem"), read.draft().accepted());
     }
@@ -201,9 +238,13 @@ class PlanFileReadTest {
             name: home~  vip: x                  | 2 | 6
             """)
     void pointsAtTheLineThatCannotBeRead(String text, int line, int column) {
-        Problem problem = unreadable(text.replace("~", "\n").replace("\\t", "\t").getBytes(StandardCharsets.UTF_8));
+        Problem problem =
+                unreadable(text.replace("~", "\n").replace("\\t", "\t").getBytes(StandardCharsets.UTF_8));
 
-        assertEquals(line + ":" + column, problem.args().get("line") + ":" + problem.args().get("column"), problem::toString);
+        assertEquals(
+                line + ":" + column,
+                problem.args().get("line") + ":" + problem.args().get("column"),
+                problem::toString);
         assertEquals(plan() + ":" + line + ":" + column, problem.args().get("place"));
     }
 
@@ -215,8 +256,13 @@ class PlanFileReadTest {
         unreadable(java.util.Arrays.copyOf(noise, 1000));
         unreadable(new byte[0]);
         unreadable("# only a comment\n".getBytes(StandardCharsets.UTF_8));
-        assertEquals("more than 50 levels", unreadable(("name: " + "[".repeat(1 << 19)).getBytes(StandardCharsets.UTF_8)).args().get("found"));
-        assertEquals("more than 1048576 bytes", problem(Path.of("/dev/zero")).args().get("found"));
+        assertEquals(
+                "more than 50 levels",
+                unreadable(("name: " + "[".repeat(1 << 19)).getBytes(StandardCharsets.UTF_8))
+                        .args()
+                        .get("found"));
+        assertEquals(
+                "more than 1048576 bytes", problem(Path.of("/dev/zero")).args().get("found"));
     }
 
     @Test
@@ -236,9 +282,14 @@ class PlanFileReadTest {
     void refusesABillionLaughsWithoutLaughing() {
         StringBuilder bomb = new StringBuilder("a0: &a0 [lol, lol, lol, lol, lol, lol, lol, lol, lol]\n");
         for (int i = 1; i < 10; i++) {
-            bomb.append("a%d: &a%d [%s]\n".formatted(i, i, String.join(", ", java.util.Collections.nCopies(9, "*a" + (i - 1)))));
+            bomb.append("a%d: &a%d [%s]\n"
+                    .formatted(i, i, String.join(", ", java.util.Collections.nCopies(9, "*a" + (i - 1)))));
         }
-        assertEquals("2", unreadable(bomb.toString().getBytes(StandardCharsets.UTF_8)).args().get("line"));
+        assertEquals(
+                "2",
+                unreadable(bomb.toString().getBytes(StandardCharsets.UTF_8))
+                        .args()
+                        .get("line"));
     }
 
     @Test
@@ -254,7 +305,9 @@ class PlanFileReadTest {
     @CsvSource({"0", "one", "1.0", "-1"})
     void saysWhichSchemaThereIs(String schema) throws Exception {
         List<Problem> problems = read("schema: " + schema).problems();
-        assertEquals(List.of(ProblemCode.FIELD_INVALID), problems.stream().map(Problem::code).toList());
+        assertEquals(
+                List.of(ProblemCode.FIELD_INVALID),
+                problems.stream().map(Problem::code).toList());
     }
 
     @Test
@@ -272,9 +325,18 @@ class PlanFileReadTest {
         List<ClusterDraft.Node> nodes = files.read(plan()).draft().nodes();
         assertEquals("node1", nodes.getFirst().name());
 
-        assertTrue(files.writeNodes(plan(), List.of(nodes.getFirst(), new ClusterDraft.Node("node2", "", "", "", "", nodes.getFirst().ssh()))));
+        assertTrue(files.writeNodes(
+                plan(),
+                List.of(
+                        nodes.getFirst(),
+                        new ClusterDraft.Node(
+                                "node2", "", "", "", "", nodes.getFirst().ssh()))));
         assertTrue(Files.readString(plan()).startsWith("# Küche"), "its comments stay");
-        assertEquals(List.of("node1", "node2"), files.read(plan()).draft().nodes().stream().map(ClusterDraft.Node::name).toList());
+        assertEquals(
+                List.of("node1", "node2"),
+                files.read(plan()).draft().nodes().stream()
+                        .map(ClusterDraft.Node::name)
+                        .toList());
     }
 
     private PlanFiles.Read read(String text) throws IOException, ProblemException {

@@ -30,11 +30,23 @@ class PlanFileWriteTest {
     void writesAsAPersonWould() throws Exception {
         ClusterDraft draft = ClusterDraft.empty()
                 .withName("home")
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "", "192.168.5.1, 9.9.9.9", "", "192.168.5.200", "", "", ""))
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24", "", "192.168.5.1, 9.9.9.9", "", "192.168.5.200", "", "", ""))
                 .withNodes(List.of(
                         new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty()),
-                        new ClusterDraft.Node("node2", "192.168.5.12", "", "", "", new ClusterDraft.Ssh("", "2222", "", folder + "/keys/id", "", ""))))
-                .withAdvanced(new ClusterDraft.Advanced("", "", "keep", new TreeMap<>(java.util.Map.of("ghcr.io", List.of("http://192.168.5.1:5000"))), ClusterDraft.Acme.empty()))
+                        new ClusterDraft.Node(
+                                "node2",
+                                "192.168.5.12",
+                                "",
+                                "",
+                                "",
+                                new ClusterDraft.Ssh("", "2222", "", folder + "/keys/id", "", ""))))
+                .withAdvanced(new ClusterDraft.Advanced(
+                        "",
+                        "",
+                        "keep",
+                        new TreeMap<>(java.util.Map.of("ghcr.io", List.of("http://192.168.5.1:5000"))),
+                        ClusterDraft.Acme.empty()))
                 .withAccepted(Set.of("node1/res.mem"));
 
         files.write(draft, plan());
@@ -86,9 +98,16 @@ class PlanFileWriteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"git@git.home:home.git", "gitea@git.home:ann/home.git", "ann@nas:/srv/git/home.git", "ssh://ann@nas/srv/git/home.git"})
+    @ValueSource(
+            strings = {
+                "git@git.home:home.git",
+                "gitea@git.home:ann/home.git",
+                "ann@nas:/srv/git/home.git",
+                "ssh://ann@nas/srv/git/home.git"
+            })
     void aRepositoryAtAServerIsNoFolder(String place) throws Exception {
-        ClusterDraft draft = ClusterDraft.empty().withPlatform(ClusterDraft.empty().platform().withGit(new ClusterDraft.Git("", place, "", "", "", "")));
+        ClusterDraft draft = ClusterDraft.empty()
+                .withPlatform(ClusterDraft.empty().platform().withGit(new ClusterDraft.Git("", place, "", "", "", "")));
         files.write(draft, plan());
         assertEquals(place, files.read(plan()).draft().platform().git().place());
     }
@@ -107,7 +126,8 @@ class PlanFileWriteTest {
     @Test
     void saysWhenItCannotWrite() throws Exception {
         Path blocked = Files.createFile(folder.resolve("file")).resolve("plan.yaml");
-        ProblemException thrown = assertThrows(ProblemException.class, () -> files.write(ClusterDraft.empty(), blocked));
+        ProblemException thrown =
+                assertThrows(ProblemException.class, () -> files.write(ClusterDraft.empty(), blocked));
         assertEquals(ProblemCode.STORE_UNWRITABLE, thrown.problem().code());
         assertEquals(blocked.toString(), thrown.problem().args().get("path"));
     }

@@ -22,9 +22,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PreferencesFileTest {
-    private static final Preferences OWN = new Preferences(Preferences.Look.DARK, Preferences.Language.GERMAN, Preferences.Movement.REDUCED,
-            Optional.of(Path.of("/srv/hearth data")), ProxyChoice.parse("proxy.home:3128").orElseThrow());
-    @TempDir Path home;
+    private static final Preferences OWN = new Preferences(
+            Preferences.Look.DARK,
+            Preferences.Language.GERMAN,
+            Preferences.Movement.REDUCED,
+            Optional.of(Path.of("/srv/hearth data")),
+            ProxyChoice.parse("proxy.home:3128").orElseThrow());
+
+    @TempDir
+    Path home;
+
     private PreferencesFile preferences;
     private Path file;
 
@@ -50,11 +57,23 @@ class PreferencesFileTest {
         Files.writeString(file, "# mine\nschema: 1\ntheme: light\nfuture:\n  - one\nlanguage: german # auf Deutsch\n");
         preferences.save(preferences.read().preferences().withLook(Preferences.Look.DARK));
         String text = Files.readString(file);
-        assertTrue(text.startsWith("# mine\nschema: 1\ntheme: dark\nfuture:\n  - one\nlanguage: german # auf Deutsch\n"), text);
+        assertTrue(
+                text.startsWith("# mine\nschema: 1\ntheme: dark\nfuture:\n  - one\nlanguage: german # auf Deutsch\n"),
+                text);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"theme: [", "theme: blue", "- a", "", "proxy: elsewhere", "data-folder: not/absolute", "schema: one", "theme: dark\ntheme: light"})
+    @ValueSource(
+            strings = {
+                "theme: [",
+                "theme: blue",
+                "- a",
+                "",
+                "proxy: elsewhere",
+                "data-folder: not/absolute",
+                "schema: one",
+                "theme: dark\ntheme: light"
+            })
     void aBrokenFileIsToldOfAndLeftAlone(String text) throws IOException {
         Files.writeString(file, text);
         Problem problem = preferences.read().problem().orElseThrow();
@@ -67,7 +86,9 @@ class PreferencesFileTest {
     @Test
     void aNewerFileIsToldOfAndLeftAlone() throws IOException {
         Files.writeString(file, "schema: 2\ntheme: sepia\n");
-        assertEquals(ProblemCode.STORE_NEWER, preferences.read().problem().orElseThrow().code());
+        assertEquals(
+                ProblemCode.STORE_NEWER,
+                preferences.read().problem().orElseThrow().code());
         assertThrows(ProblemException.class, () -> preferences.save(OWN));
         assertEquals("schema: 2\ntheme: sepia\n", Files.readString(file));
     }

@@ -82,7 +82,8 @@ class SecretsTest {
 
     @Test
     void readsValuesAsTheyStand() throws Exception {
-        Map<SecretRef, Secret> secrets = SecretsFile.read(file("r--------", "sudo-password: 0123\nssh-password: 'a #b: c'\n"));
+        Map<SecretRef, Secret> secrets =
+                SecretsFile.read(file("r--------", "sudo-password: 0123\nssh-password: 'a #b: c'\n"));
         assertEquals(Secret.of("0123"), secrets.get(new SecretRef("sudo-password")));
         assertEquals(Secret.of("a #b: c"), secrets.get(new SecretRef("ssh-password")));
     }
@@ -96,11 +97,16 @@ class SecretsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "c4n4ry-hunter2", "sudo-password: *c4n4ry-hunter2", "sudo-password: [c4n4ry-hunter2]", "sudo-password: {a: c4n4ry-hunter2}",
-        "sudo-password: \"c4n4ry-hunter2", "Sudo c4n4ry-hunter2: x", "sudo-password: @c4n4ry-hunter2", "sudo-password: a: c4n4ry-hunter2",
-        "sudo-password:\n\tc4n4ry-hunter2", "a: 1\nc4n4ry-hunter2: 1\nc4n4ry-hunter2: 2", "a: !c4n4ry-hunter2:x{} y", "sudo-password: ~\n# c4n4ry-hunter2",
-        "sudo-password: `c4n4ry-hunter2", "- c4n4ry-hunter2\n", "a: \u0007 c4n4ry-hunter2", ""})
+    @ValueSource(
+            strings = {
+                "c4n4ry-hunter2", "sudo-password: *c4n4ry-hunter2", "sudo-password: [c4n4ry-hunter2]",
+                        "sudo-password: {a: c4n4ry-hunter2}",
+                "sudo-password: \"c4n4ry-hunter2", "Sudo c4n4ry-hunter2: x", "sudo-password: @c4n4ry-hunter2",
+                        "sudo-password: a: c4n4ry-hunter2",
+                "sudo-password:\n\tc4n4ry-hunter2", "a: 1\nc4n4ry-hunter2: 1\nc4n4ry-hunter2: 2",
+                        "a: !c4n4ry-hunter2:x{} y", "sudo-password: ~\n# c4n4ry-hunter2",
+                "sudo-password: `c4n4ry-hunter2", "- c4n4ry-hunter2\n", "a: \u0007 c4n4ry-hunter2", ""
+            })
     void saysWhereAFileIsWrongAndNeverWhatStandsThere(String text) throws Exception {
         Path file = file("rw-------", text);
         ProblemException thrown = assertThrows(ProblemException.class, () -> SecretsFile.read(file));
@@ -119,10 +125,12 @@ class SecretsTest {
     }
 
     private static Problem refused(Path file) {
-        return assertThrows(ProblemException.class, () -> SecretsFile.read(file)).problem();
+        return assertThrows(ProblemException.class, () -> SecretsFile.read(file))
+                .problem();
     }
 
     private Path file(String mode, String text) throws IOException {
-        return Files.setPosixFilePermissions(Files.writeString(folder.resolve("secrets.yaml"), text), PosixFilePermissions.fromString(mode));
+        return Files.setPosixFilePermissions(
+                Files.writeString(folder.resolve("secrets.yaml"), text), PosixFilePermissions.fromString(mode));
     }
 }

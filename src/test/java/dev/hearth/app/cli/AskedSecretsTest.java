@@ -34,6 +34,7 @@ class AskedSecretsTest {
     private final List<String> asked = new ArrayList<>();
     /** By name; who is asked for another one presses Enter. */
     private Map<String, String> typed = Map.of();
+
     private final AskedSecrets secrets = new AskedSecrets(store, hosts, Texts.in(Locale.ENGLISH), name -> {
         asked.add(name);
         return typed.getOrDefault(name, "").toCharArray();
@@ -44,29 +45,50 @@ class AskedSecretsTest {
         hosts.locked.add("locked");
         hosts.problems.put("missing", Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, Map.of()));
         typed = Map.of("node1/key-passphrase", "canary");
-        secrets.nodes(List.of(node("node1", "locked"), node("node2", "locked"), node("node3", "open"), node("node4", "missing")));
+        secrets.nodes(List.of(
+                node("node1", "locked"), node("node2", "locked"), node("node3", "open"), node("node4", "missing")));
         assertEquals(List.of("node1/key-passphrase"), asked);
-        assertEquals("canary", store.find(SecretRef.keyPassphrase("node2")).orElseThrow().revealText());
+        assertEquals(
+                "canary",
+                store.find(SecretRef.keyPassphrase("node2")).orElseThrow().revealText());
     }
 
     @Test
     void fromTheSecondNodeOnAnEmptyLineIsTheSameAsBefore() {
-        typed = Map.of("node1/sudo-password", "canary", "node3/sudo-password (Enter: the same as node2/sudo-password)", "other");
-        List<NodeSpec> nodes = Stream.of("node1", "node2", "node3", "node4").map(AskedSecretsTest::behindSudo).toList();
+        typed = Map.of(
+                "node1/sudo-password",
+                "canary",
+                "node3/sudo-password (Enter: the same as node2/sudo-password)",
+                "other");
+        List<NodeSpec> nodes = Stream.of("node1", "node2", "node3", "node4")
+                .map(AskedSecretsTest::behindSudo)
+                .toList();
         secrets.nodes(nodes);
-        assertEquals(List.of("canary", "canary", "other", "other"), nodes.stream().map(node -> store.find(SecretRef.sudoPassword(node.name())).orElseThrow().revealText()).toList());
+        assertEquals(
+                List.of("canary", "canary", "other", "other"),
+                nodes.stream()
+                        .map(node -> store.find(SecretRef.sudoPassword(node.name()))
+                                .orElseThrow()
+                                .revealText())
+                        .toList());
         assertEquals("node2/sudo-password (Enter: the same as node1/sudo-password)", asked.get(1));
     }
 
     @Test
     void whereNobodyCanBeAskedNothingIsTakenForTheSame() {
         store.put(SecretRef.sudoPassword("node1"), Secret.of("canary"));
-        new AskedSecrets(store, hosts, Texts.in(Locale.ENGLISH), name -> null).nodes(List.of(behindSudo("node1"), behindSudo("node2")));
+        new AskedSecrets(store, hosts, Texts.in(Locale.ENGLISH), name -> null)
+                .nodes(List.of(behindSudo("node1"), behindSudo("node2")));
         assertEquals(Optional.empty(), store.find(SecretRef.sudoPassword("node2")));
     }
 
     private static NodeSpec behindSudo(String name) {
-        return new NodeSpec(name, Role.SERVER, new SshAccess(name, 22, "homelab", new SshAccess.Login.Agent(), SecretRef.sudoPassword(name), null), Ipv4.of("192.168.5.11"), null);
+        return new NodeSpec(
+                name,
+                Role.SERVER,
+                new SshAccess(name, 22, "homelab", new SshAccess.Login.Agent(), SecretRef.sudoPassword(name), null),
+                Ipv4.of("192.168.5.11"),
+                null);
     }
 
     @Test
@@ -76,7 +98,10 @@ class AskedSecretsTest {
         secrets.platform(platform, false);
         secrets.platform(platform, false);
         secrets.platform(platform, true);
-        assertEquals(List.of("dns/credential", "git/token", "dns/credential"), asked, "a cluster that was built here has the provider's");
+        assertEquals(
+                List.of("dns/credential", "git/token", "dns/credential"),
+                asked,
+                "a cluster that was built here has the provider's");
         assertEquals("canary", store.find(SecretRef.gitToken()).orElseThrow().revealText());
         assertEquals(false, store.find(SecretRef.dnsCredential()).isPresent());
     }
@@ -93,11 +118,27 @@ class AskedSecretsTest {
     }
 
     private static NodeSpec node(String name, String key) {
-        return new NodeSpec(name, Role.SERVER, new SshAccess(name, 22, "homelab", new SshAccess.Login.KeyFile(key, SecretRef.keyPassphrase(name)), null, null), Ipv4.of("192.168.5.11"), null);
+        return new NodeSpec(
+                name,
+                Role.SERVER,
+                new SshAccess(
+                        name,
+                        22,
+                        "homelab",
+                        new SshAccess.Login.KeyFile(key, SecretRef.keyPassphrase(name)),
+                        null,
+                        null),
+                Ipv4.of("192.168.5.11"),
+                null);
     }
 
     private static PlatformSpec platform(GitTarget git) {
-        return new PlatformSpec("home.example.com", new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT), git,
-                new RecoverySpec("kit.age", null, null), List.of(), false);
+        return new PlatformSpec(
+                "home.example.com",
+                new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT),
+                git,
+                new RecoverySpec("kit.age", null, null),
+                List.of(),
+                false);
     }
 }

@@ -17,10 +17,17 @@ import org.junit.jupiter.api.Test;
 class GivenSecretsTest {
     @Test
     void aTokenThatIsKeptIsForItsHostAlone() throws Exception {
-        ClusterDraft plan = Samples.draft().withPlatform(Samples.draft().platform().withGit(new ClusterDraft.Git("https", "https://git.example.com/home.git", "", "", "")));
+        ClusterDraft plan = Samples.draft()
+                .withPlatform(Samples.draft()
+                        .platform()
+                        .withGit(new ClusterDraft.Git("https", "https://git.example.com/home.git", "", "", "")));
         FakeWorkbench bench = new FakeWorkbench();
         bench.keychain().keep(plan.name(), Passwords.toKeep(Map.of(SecretRef.gitToken(), Secret.of("canary")), plan));
-        GivenSecrets.recall(bench, plan.withPlatform(plan.platform().withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", ""))), Terminal.ofThisProcess());
+        GivenSecrets.recall(
+                bench,
+                plan.withPlatform(plan.platform()
+                        .withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", ""))),
+                Terminal.ofThisProcess());
         assertEquals(Map.of(), bench.secrets);
         GivenSecrets.recall(bench, plan, Terminal.ofThisProcess());
         assertEquals(Optional.of(Secret.of("canary")), bench.find(SecretRef.gitToken()));
@@ -28,7 +35,8 @@ class GivenSecretsTest {
 
     @Test
     void aPassphraseThatNoKitHasProvedIsNotKept() throws Exception {
-        ClusterDraft plan = Samples.draft().withPlatform(Samples.draft().platform().withScope("control-plane"));
+        ClusterDraft plan =
+                Samples.draft().withPlatform(Samples.draft().platform().withScope("control-plane"));
         FakeWorkbench bench = new FakeWorkbench();
         bench.keychain().keep(plan.name(), Map.of());
         bench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("canary"));

@@ -18,15 +18,22 @@ import org.junit.jupiter.api.Timeout;
 class InterruptionTest {
     @Test
     void aRunThatFailsWhileTheProgramEndsIsNoFaultOfHearth() throws Exception {
-        Process ends = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-                "-cp", place(Ends.class) + File.pathSeparator + place(Interruption.class), Ends.class.getName()).redirectErrorStream(true).start();
+        Process ends = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        place(Ends.class) + File.pathSeparator + place(Interruption.class),
+                        Ends.class.getName())
+                .redirectErrorStream(true)
+                .start();
         String said = new String(ends.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertEquals("ended", said.strip());
         assertEquals(130, ends.waitFor());
     }
 
     private static String place(Class<?> type) throws URISyntaxException {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
+                .toString();
     }
 
     /** A step has failed before somebody pressed Ctrl-C: the run has failed, it was not cancelled. */

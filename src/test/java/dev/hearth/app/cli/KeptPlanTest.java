@@ -19,7 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KeptPlanTest {
     /** What a run tells is all that happens after Ctrl-C. */
     @ParameterizedTest
-    @CsvSource({"desktop, CANCELLED, before", "desktop, FAILED, before", "desktop, READY, new", "node1, CANCELLED, new", "cluster, FAILED, new"})
+    @CsvSource({
+        "desktop, CANCELLED, before",
+        "desktop, FAILED, before",
+        "desktop, READY, new",
+        "node1, CANCELLED, new",
+        "cluster, FAILED, new"
+    })
     void aPlanWhoseRunChangedNoMachineReplacesNone(String place, Event.Outcome outcome, String kept) throws Exception {
         FakeWorkbench store = new FakeWorkbench();
         ClusterDraft before = Samples.draft();
@@ -27,7 +33,14 @@ class KeptPlanTest {
         store.save(before);
         KeptPlan plan = new KeptPlan(store, changed);
         plan.begin();
-        plan.accept(new Entry(1, Instant.EPOCH, new Event.StepActing(StepId.of("desktop/k3s"), 1, "absent", List.of(new Change(Change.Verb.DOWNLOAD, "k3s", place)))));
+        plan.accept(new Entry(
+                1,
+                Instant.EPOCH,
+                new Event.StepActing(
+                        StepId.of("desktop/k3s"),
+                        1,
+                        "absent",
+                        List.of(new Change(Change.Verb.DOWNLOAD, "k3s", place)))));
         plan.accept(new Entry(2, Instant.EPOCH, new Event.RunEnded(outcome, Duration.ZERO)));
         assertEquals(kept.equals("new") ? changed : before, store.load(before.name()));
     }

@@ -24,10 +24,24 @@ class RunPrinterTest {
         StringWriter out = new StringWriter();
         PrintWriter writer = new PrintWriter(out);
         RunPrinter printer = new RunPrinter(new Terminal(writer, writer, Texts.in(Locale.GERMAN), false));
-        List.of(new Event.StepActing(STEP, 1, "k3s active (running)", List.of(new Change(Change.Verb.CHANGE, "k3s.service stopped", "node2"))),
-                new Event.StepVerifying(STEP, 9, "pods in argocd", "Node node2 absent", Duration.ofSeconds(12)),
-                new Event.StepDone(STEP, "was stopped", Duration.ofSeconds(14))).forEach(event -> printer.accept(new Entry(1, Instant.EPOCH, event)));
-        assertEquals(List.of("Arbeitet k3s active (running): Ändern k3s.service angehalten (node2)", "Prüft nach Pods in argocd: Node node2 fehlt 12.0 s", "Erledigt wurde angehalten 14.0 s"),
-                out.toString().lines().map(line -> line.replaceAll("^\\S+\\s+node2/stop\\s+", "").replaceAll("\\s+", " ")).toList());
+        List.of(
+                        new Event.StepActing(
+                                STEP,
+                                1,
+                                "k3s active (running)",
+                                List.of(new Change(Change.Verb.CHANGE, "k3s.service stopped", "node2"))),
+                        new Event.StepVerifying(STEP, 9, "pods in argocd", "Node node2 absent", Duration.ofSeconds(12)),
+                        new Event.StepDone(STEP, "was stopped", Duration.ofSeconds(14)))
+                .forEach(event -> printer.accept(new Entry(1, Instant.EPOCH, event)));
+        assertEquals(
+                List.of(
+                        "Arbeitet k3s active (running): Ändern k3s.service angehalten (node2)",
+                        "Prüft nach Pods in argocd: Node node2 fehlt 12.0 s",
+                        "Erledigt wurde angehalten 14.0 s"),
+                out.toString()
+                        .lines()
+                        .map(line ->
+                                line.replaceAll("^\\S+\\s+node2/stop\\s+", "").replaceAll("\\s+", " "))
+                        .toList());
     }
 }

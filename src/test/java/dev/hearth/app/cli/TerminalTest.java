@@ -22,7 +22,8 @@ class TerminalTest {
     void whatANodeSaysCommandsNoTerminal() {
         terminal.line("log: \u001b]52;c;cm0=\u0007 and \u009b2J\ta\r\nb");
         assertEquals("log: .]52;c;cm0=. and .2J\ta\nb\n", out.toString());
-        terminal.problem(Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "node1/\u001b[2J", "code", "x")).detail("one\u001b[31m\ntwo"));
+        terminal.problem(Problem.blocking(ProblemCode.UNEXPECTED, Map.of("step", "node1/\u001b[2J", "code", "x"))
+                .detail("one\u001b[31m\ntwo"));
         assertTrue(out.toString().contains("one.[31m\ntwo\n"), out::toString);
         assertTrue(out.toString().chars().noneMatch(each -> each == 0x1b), out::toString);
     }

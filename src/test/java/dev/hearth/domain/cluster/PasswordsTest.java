@@ -14,17 +14,28 @@ import org.junit.jupiter.api.Test;
 
 /** A plan file of the same name gets what was kept only for those whom it was given for. */
 class PasswordsTest {
-    private static final ClusterDraft PLAN = Samples.draft().withPlatform(Samples.draft().platform()
-            .withGit(new ClusterDraft.Git("https", "https://git.example.com/home.git", "", "", ""))
-            .withCertificates(new ClusterDraft.Certificates("home.example.com", "", "cloudflare", ClusterDraft.Route53.empty(), ClusterDraft.Rfc2136.empty())));
-    private static final List<String> KEPT = List.of("dns/credential", "git/token", "key-passphrase", "recovery/passphrase", "sudo-password");
+    private static final ClusterDraft PLAN = Samples.draft()
+            .withPlatform(Samples.draft()
+                    .platform()
+                    .withGit(new ClusterDraft.Git("https", "https://git.example.com/home.git", "", "", ""))
+                    .withCertificates(new ClusterDraft.Certificates(
+                            "home.example.com",
+                            "",
+                            "cloudflare",
+                            ClusterDraft.Route53.empty(),
+                            ClusterDraft.Rfc2136.empty())));
+    private static final List<String> KEPT =
+            List.of("dns/credential", "git/token", "key-passphrase", "recovery/passphrase", "sudo-password");
 
     private static Map<SecretRef, Secret> entry() {
         return Passwords.toKeep(KEPT.stream().collect(Collectors.toMap(SecretRef::new, Secret::of)), PLAN);
     }
 
     private static List<String> recalled(Map<SecretRef, Secret> entry, ClusterDraft plan) {
-        return Passwords.recalled(entry, plan).keySet().stream().map(SecretRef::name).sorted().toList();
+        return Passwords.recalled(entry, plan).keySet().stream()
+                .map(SecretRef::name)
+                .sorted()
+                .toList();
     }
 
     private static List<String> without(String name) {
@@ -34,14 +45,35 @@ class PasswordsTest {
     @Test
     void theSamePlanGetsAllOfThem() {
         assertEquals(KEPT, recalled(entry(), PLAN));
-        assertEquals(KEPT, recalled(entry(), PLAN.withPlatform(PLAN.platform().withGit(new ClusterDraft.Git("", "https://git.example.com/other.git", "", "", "")))), "the same host");
+        assertEquals(
+                KEPT,
+                recalled(
+                        entry(),
+                        PLAN.withPlatform(PLAN.platform()
+                                .withGit(new ClusterDraft.Git("", "https://git.example.com/other.git", "", "", "")))),
+                "the same host");
     }
 
     @Test
     void noOtherGitHostAndNoOtherProviderGetsThem() {
-        assertEquals(without("git/token"), recalled(entry(), PLAN.withPlatform(PLAN.platform().withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", "")))));
-        assertEquals(without("dns/credential"), recalled(entry(), PLAN.withPlatform(PLAN.platform().withCertificates(
-                new ClusterDraft.Certificates("home.example.com", "", "digitalocean", ClusterDraft.Route53.empty(), ClusterDraft.Rfc2136.empty())))));
+        assertEquals(
+                without("git/token"),
+                recalled(
+                        entry(),
+                        PLAN.withPlatform(PLAN.platform()
+                                .withGit(new ClusterDraft.Git(
+                                        "https", "https://git.elsewhere.example/home.git", "", "", "")))));
+        assertEquals(
+                without("dns/credential"),
+                recalled(
+                        entry(),
+                        PLAN.withPlatform(PLAN.platform()
+                                .withCertificates(new ClusterDraft.Certificates(
+                                        "home.example.com",
+                                        "",
+                                        "digitalocean",
+                                        ClusterDraft.Route53.empty(),
+                                        ClusterDraft.Rfc2136.empty())))));
     }
 
     @Test
@@ -57,7 +89,12 @@ class PasswordsTest {
     @Test
     void nobodyOnTheWayGetsThemWhoWasNotThereBefore() {
         ClusterDraft.Ssh ssh = PLAN.ssh();
-        assertEquals(without("sudo-password"), recalled(entry(), PLAN.withSsh(new ClusterDraft.Ssh(ssh.user(), ssh.port(), ssh.login(), ssh.key(), ssh.sudo(), "ann@elsewhere.example"))));
+        assertEquals(
+                without("sudo-password"),
+                recalled(
+                        entry(),
+                        PLAN.withSsh(new ClusterDraft.Ssh(
+                                ssh.user(), ssh.port(), ssh.login(), ssh.key(), ssh.sudo(), "ann@elsewhere.example"))));
     }
 
     @Test

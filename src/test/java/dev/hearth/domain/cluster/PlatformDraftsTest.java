@@ -29,36 +29,60 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PlatformDraftsTest {
     private static final Platform EMPTY = Platform.empty();
-    private static final Certificates ROUTE53 =
-            new Certificates("home.example.com", "ann@example.com", "route53", new Route53("AKIAIOSFODNN7EXAMPLE", "", ""), Rfc2136.empty());
+    private static final Certificates ROUTE53 = new Certificates(
+            "home.example.com",
+            "ann@example.com",
+            "route53",
+            new Route53("AKIAIOSFODNN7EXAMPLE", "", ""),
+            Rfc2136.empty());
 
     @Test
     void theControlPlaneMayStandAlone() {
-        assertNull(Objects.requireNonNull(check(EMPTY.withScope("control-plane")).spec()).platform());
+        assertNull(
+                Objects.requireNonNull(check(EMPTY.withScope("control-plane")).spec())
+                        .platform());
     }
 
     @Test
     void whatIsLeftOutOfTheControlPlaneIsNotLookedAt() {
-        assertEquals(List.of(), found(EMPTY.withScope("control-plane").withCertificates(new Certificates("*", "", "route53", Route53.empty(), Rfc2136.empty()))));
+        assertEquals(
+                List.of(),
+                found(EMPTY.withScope("control-plane")
+                        .withCertificates(new Certificates("*", "", "route53", Route53.empty(), Rfc2136.empty()))));
     }
 
     @Test
     void nothingGivenIsAnOwnAuthorityAndNoRepository() {
-        assertEquals(new PlatformSpec("home.arpa", new CertificateSource.PrivateCa(), new GitTarget.None(), new RecoverySpec("~/hearth-home.kit.age", null, null), List.of(), false),
+        assertEquals(
+                new PlatformSpec(
+                        "home.arpa",
+                        new CertificateSource.PrivateCa(),
+                        new GitTarget.None(),
+                        new RecoverySpec("~/hearth-home.kit.age", null, null),
+                        List.of(),
+                        false),
                 spec(EMPTY));
     }
 
     @Test
     void route53TakesItsDefaults() {
         CertificateSource.Acme acme = new CertificateSource.Acme(
-                "ann@example.com", new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"), AcmeServers.LETS_ENCRYPT);
+                "ann@example.com",
+                new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"),
+                AcmeServers.LETS_ENCRYPT);
         assertEquals(acme, spec(EMPTY.withCertificates(ROUTE53)).certificates());
     }
 
     @Test
     void aZoneMayBePastedAsAmazonShowsIt() {
-        Certificates typed = new Certificates("home.example.com", "", "route53", new Route53("AKIAIOSFODNN7EXAMPLE", "/hostedzone/Z0123456789ABC", "eu-west-1"), Rfc2136.empty());
-        assertEquals(new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", "Z0123456789ABC", "eu-west-1"),
+        Certificates typed = new Certificates(
+                "home.example.com",
+                "",
+                "route53",
+                new Route53("AKIAIOSFODNN7EXAMPLE", "/hostedzone/Z0123456789ABC", "eu-west-1"),
+                Rfc2136.empty());
+        assertEquals(
+                new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", "Z0123456789ABC", "eu-west-1"),
                 ((CertificateSource.Acme) spec(EMPTY.withCertificates(typed)).certificates()).provider());
     }
 
@@ -67,9 +91,13 @@ class PlatformDraftsTest {
             192.168.5.1            | Hearth  | ''          | 192.168.5.1     | 53   | hearth. | HMAC_SHA512
             ns1.example.com:5353   | hearth. | hmac-sha256 | ns1.example.com | 5353 | hearth. | HMAC_SHA256
             """)
-    void dynamicUpdatesTakeAServerAndAKey(String server, String key, String algorithm, String host, int port, String name, TsigAlgorithm read) {
-        Certificates typed = new Certificates("home.example.com", "", "rfc2136", Route53.empty(), new Rfc2136(server, key, algorithm));
-        assertEquals(new DnsProvider.Rfc2136(host, port, name, read), ((CertificateSource.Acme) spec(EMPTY.withCertificates(typed)).certificates()).provider());
+    void dynamicUpdatesTakeAServerAndAKey(
+            String server, String key, String algorithm, String host, int port, String name, TsigAlgorithm read) {
+        Certificates typed = new Certificates(
+                "home.example.com", "", "rfc2136", Route53.empty(), new Rfc2136(server, key, algorithm));
+        assertEquals(
+                new DnsProvider.Rfc2136(host, port, name, read),
+                ((CertificateSource.Acme) spec(EMPTY.withCertificates(typed)).certificates()).provider());
     }
 
     @ParameterizedTest
@@ -83,12 +111,14 @@ class PlatformDraftsTest {
             """)
     void theKindOfARepositoryIsSeenByItsPlace(String place, String kind) {
         GitTarget target = spec(EMPTY.withGit(new Git("", place, "", "", ""))).git();
-        assertEquals(switch (kind) {
-            case "ssh" -> new GitTarget.Ssh(place, "main", null);
-            case "https" -> new GitTarget.Https(place, "main", "git");
-            case "folder" -> new GitTarget.Folder(place);
-            default -> new GitTarget.None();
-        }, target);
+        assertEquals(
+                switch (kind) {
+                    case "ssh" -> new GitTarget.Ssh(place, "main", null);
+                    case "https" -> new GitTarget.Https(place, "main", "git");
+                    case "folder" -> new GitTarget.Folder(place);
+                    default -> new GitTarget.None();
+                },
+                target);
     }
 
     @Test
@@ -98,7 +128,9 @@ class PlatformDraftsTest {
         GitTarget.Https target = (GitTarget.Https) spec(EMPTY.withGit(typed)).git();
         assertEquals(pem.strip(), String.valueOf(target.ca()).strip());
         assertEquals("git.home", target.host());
-        assertEquals(List.of("FIELD_INVALID git.ca"), found(EMPTY.withGit(new Git("", typed.place(), "", "", "", "no certificate"))));
+        assertEquals(
+                List.of("FIELD_INVALID git.ca"),
+                found(EMPTY.withGit(new Git("", typed.place(), "", "", "", "no certificate"))));
     }
 
     @ParameterizedTest
@@ -112,12 +144,18 @@ class PlatformDraftsTest {
             home.example.com   | ''              | godaddy   | FIELD_INVALID certificates.provider
             """)
     void whatCannotBeUsedIsToldAtItsField(String domain, String email, String provider, String problem) {
-        assertEquals(List.of(problem), found(EMPTY.withCertificates(new Certificates(domain, email, provider, ROUTE53.route53(), Rfc2136.empty()))));
+        assertEquals(
+                List.of(problem),
+                found(EMPTY.withCertificates(
+                        new Certificates(domain, email, provider, ROUTE53.route53(), Rfc2136.empty()))));
     }
 
     @Test
     void whatWasTypedForACertificateAuthorityIsNotAskedOfThePrivateOne() {
-        assertEquals(List.of(), found(EMPTY.withCertificates(new Certificates("", "ann@", "private-ca", new Route53("?", "?", "?"), new Rfc2136("?", "?", "?")))));
+        assertEquals(
+                List.of(),
+                found(EMPTY.withCertificates(new Certificates(
+                        "", "ann@", "private-ca", new Route53("?", "?", "?"), new Rfc2136("?", "?", "?")))));
     }
 
     @ParameterizedTest
@@ -137,35 +175,61 @@ class PlatformDraftsTest {
 
     @Test
     void aTokenInAnAddressIsNotShown() {
-        assertFalse(check(EMPTY.withGit(new Git("https", "https://oauth2:canary@git.home/home.git", "", "", ""))).problems().toString().contains("canary"));
+        assertFalse(check(EMPTY.withGit(new Git("https", "https://oauth2:canary@git.home/home.git", "", "", "")))
+                .problems()
+                .toString()
+                .contains("canary"));
     }
 
     @Test
     void aProviderNeedsWhatIsItsOwn() {
-        assertEquals(List.of("FIELD_EMPTY certificates.route53.access-key-id"),
-                found(EMPTY.withCertificates(new Certificates("home.example.com", "", "route53", Route53.empty(), Rfc2136.empty()))));
-        assertEquals(List.of("FIELD_EMPTY certificates.rfc2136.server", "FIELD_EMPTY certificates.rfc2136.key-name"),
-                found(EMPTY.withCertificates(new Certificates("home.example.com", "", "rfc2136", Route53.empty(), Rfc2136.empty()))));
+        assertEquals(
+                List.of("FIELD_EMPTY certificates.route53.access-key-id"),
+                found(EMPTY.withCertificates(
+                        new Certificates("home.example.com", "", "route53", Route53.empty(), Rfc2136.empty()))));
+        assertEquals(
+                List.of("FIELD_EMPTY certificates.rfc2136.server", "FIELD_EMPTY certificates.rfc2136.key-name"),
+                found(EMPTY.withCertificates(
+                        new Certificates("home.example.com", "", "rfc2136", Route53.empty(), Rfc2136.empty()))));
     }
 
     @Test
     void aServiceOutsideIsReadWithHttpByDefault() {
-        assertEquals(List.of(new OutsideService("nas", Ipv4.of("192.168.5.30"), 5000, false), new OutsideService("pve", Ipv4.of("192.168.5.31"), 8006, true)),
-                spec(EMPTY.withServices(List.of(new Service("nas", "192.168.5.30", "5000", ""), new Service("pve", "192.168.5.31", "8006", "https")))).services());
+        assertEquals(
+                List.of(
+                        new OutsideService("nas", Ipv4.of("192.168.5.30"), 5000, false),
+                        new OutsideService("pve", Ipv4.of("192.168.5.31"), 8006, true)),
+                spec(EMPTY.withServices(List.of(
+                                new Service("nas", "192.168.5.30", "5000", ""),
+                                new Service("pve", "192.168.5.31", "8006", "https"))))
+                        .services());
     }
 
     @Test
     void aServiceOutsideHasANameOfItsOwnAndAnAddressOutside() {
-        List<Service> services = List.of(new Service("nas", "192.168.5.205", "80", ""), new Service("nas", "192.168.5.200", "80", ""), new Service("argocd", "192.168.5.30", "80", ""));
-        assertEquals(List.of("SERVICE_ADDRESS_OURS services[0].address", "SERVICE_NAME_TAKEN services[1].name", "SERVICE_ADDRESS_OURS services[1].address",
-                "SERVICE_NAME_TAKEN services[2].name"), found(EMPTY.withServices(services)));
+        List<Service> services = List.of(
+                new Service("nas", "192.168.5.205", "80", ""),
+                new Service("nas", "192.168.5.200", "80", ""),
+                new Service("argocd", "192.168.5.30", "80", ""));
+        assertEquals(
+                List.of(
+                        "SERVICE_ADDRESS_OURS services[0].address",
+                        "SERVICE_NAME_TAKEN services[1].name",
+                        "SERVICE_ADDRESS_OURS services[1].address",
+                        "SERVICE_NAME_TAKEN services[2].name"),
+                found(EMPTY.withServices(services)));
     }
 
     @Test
     void highAvailabilityOfArgoCdWantsThreeNodesAndOneMayLeave() {
-        ClusterDraft two = Drafts.good().withNodes(Drafts.good().nodes().subList(0, 2)).withPlatform(EMPTY.withHighAvailability("yes"));
-        assertEquals(List.of("FEW_SERVERS nodes", "HIGH_AVAILABILITY_NODES argo-cd.high-availability"),
-                ClusterDrafts.check(two).problems().stream().map(PlatformDraftsTest::shown).toList());
+        ClusterDraft two = Drafts.good()
+                .withNodes(Drafts.good().nodes().subList(0, 2))
+                .withPlatform(EMPTY.withHighAvailability("yes"));
+        assertEquals(
+                List.of("FEW_SERVERS nodes", "HIGH_AVAILABILITY_NODES argo-cd.high-availability"),
+                ClusterDrafts.check(two).problems().stream()
+                        .map(PlatformDraftsTest::shown)
+                        .toList());
         assertNotNull(ClusterDrafts.check(two).spec());
         assertEquals(true, spec(EMPTY.withHighAvailability("yes")).highAvailability());
     }
@@ -175,11 +239,14 @@ class PlatformDraftsTest {
     }
 
     private static PlatformSpec spec(Platform platform) {
-        return Objects.requireNonNull(Objects.requireNonNull(check(platform).spec()).platform());
+        return Objects.requireNonNull(
+                Objects.requireNonNull(check(platform).spec()).platform());
     }
 
     private static List<String> found(Platform platform) {
-        return check(platform).problems().stream().map(PlatformDraftsTest::shown).toList();
+        return check(platform).problems().stream()
+                .map(PlatformDraftsTest::shown)
+                .toList();
     }
 
     private static String shown(dev.hearth.domain.problem.Problem problem) {

@@ -11,7 +11,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class QuorumTest {
     /** etcd documentation, "Fault tolerance table". */
     @ParameterizedTest
-    @CsvSource({"0, 1, 0, false", "1, 1, 0, false", "2, 2, 0, false", "3, 2, 1, true", "4, 3, 1, true", "5, 3, 2, true", "6, 4, 2, true", "7, 4, 3, true", "8, 5, 3, true", "9, 5, 4, true"})
+    @CsvSource({
+        "0, 1, 0, false",
+        "1, 1, 0, false",
+        "2, 2, 0, false",
+        "3, 2, 1, true",
+        "4, 3, 1, true",
+        "5, 3, 2, true",
+        "6, 4, 2, true",
+        "7, 4, 3, true",
+        "8, 5, 3, true",
+        "9, 5, 4, true"
+    })
     void knowsWhatANumberOfServersBears(int servers, int majority, int tolerated, boolean highlyAvailable) {
         Quorum quorum = new Quorum(servers);
         assertEquals(majority, quorum.majority());

@@ -10,13 +10,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ShapesTest {
     @ParameterizedTest
-    @ValueSource(strings = {"a", "0", "node1", "a-b", "a--b", "123456789012345678901234567890123456789012345678901234567890123"})
+    @ValueSource(
+            strings = {
+                "a",
+                "0",
+                "node1",
+                "a-b",
+                "a--b",
+                "123456789012345678901234567890123456789012345678901234567890123"
+            })
     void labels(String text) {
         assertEquals(Optional.of(text), Shapes.label(text));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-a", "a-", "A", "a.b", "a_b", "a b", "é", "1234567890123456789012345678901234567890123456789012345678901234"})
+    @ValueSource(
+            strings = {
+                "",
+                "-a",
+                "a-",
+                "A",
+                "a.b",
+                "a_b",
+                "a b",
+                "é",
+                "1234567890123456789012345678901234567890123456789012345678901234"
+            })
     void noLabels(String text) {
         assertEquals(Optional.empty(), Shapes.label(text));
     }
@@ -44,13 +63,28 @@ class ShapesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"http://nas", "https://nas:5000", "https://192.168.5.9/a/b%20c?", "https://nas/k3s/v1.36.3+k3s1/"})
+    @ValueSource(
+            strings = {"http://nas", "https://nas:5000", "https://192.168.5.9/a/b%20c?", "https://nas/k3s/v1.36.3+k3s1/"
+            })
     void httpUrls(String text) {
         assertEquals(text.endsWith("?") ? Optional.empty() : Optional.of(text), Shapes.httpUrl(text));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"nas", "//nas", "http:/nas", "http://", "http://:80", "http://nas:", "http://nas:70000", "http://a@nas", "http://nas/<x>", "HTTP//nas", "http://1.2.3"})
+    @ValueSource(
+            strings = {
+                "nas",
+                "//nas",
+                "http:/nas",
+                "http://",
+                "http://:80",
+                "http://nas:",
+                "http://nas:70000",
+                "http://a@nas",
+                "http://nas/<x>",
+                "HTTP//nas",
+                "http://1.2.3"
+            })
     void noHttpUrls(String text) {
         assertEquals(Optional.empty(), Shapes.httpUrl(text));
     }

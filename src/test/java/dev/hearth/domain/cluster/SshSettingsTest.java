@@ -20,17 +20,47 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SshSettingsTest {
     @Test
     void aNodesOwnSettingsLieOverTheSharedOnes() {
-        ClusterDraft shared = good().withSsh(new ClusterDraft.Ssh("ann", "2222", "password", "", "none", "ann@gate:23"));
+        ClusterDraft shared =
+                good().withSsh(new ClusterDraft.Ssh("ann", "2222", "password", "", "none", "ann@gate:23"));
         ClusterDraft draft = shared.withNodes(List.of(
-                shared.nodes().getFirst(), new ClusterDraft.Node("node2", "192.168.5.12", "", "", "", new ClusterDraft.Ssh("bob", "22", "key", "/k", "password", "none"))));
-        assertEquals(new SshAccess("192.168.5.11", 2222, "ann", new Login.Password(SecretRef.sshPassword("node1")), null,
-                new SshAccess("gate", 23, "ann", new Login.Password(SecretRef.sshPassword("node1")), null, null)), access(draft, 0));
-        assertEquals(new SshAccess("192.168.5.12", 22, "bob", new Login.KeyFile("/k", SecretRef.keyPassphrase("node2")), SecretRef.sudoPassword("node2"), null), access(draft, 1));
+                shared.nodes().getFirst(),
+                new ClusterDraft.Node(
+                        "node2",
+                        "192.168.5.12",
+                        "",
+                        "",
+                        "",
+                        new ClusterDraft.Ssh("bob", "22", "key", "/k", "password", "none"))));
+        assertEquals(
+                new SshAccess(
+                        "192.168.5.11",
+                        2222,
+                        "ann",
+                        new Login.Password(SecretRef.sshPassword("node1")),
+                        null,
+                        new SshAccess(
+                                "gate", 23, "ann", new Login.Password(SecretRef.sshPassword("node1")), null, null)),
+                access(draft, 0));
+        assertEquals(
+                new SshAccess(
+                        "192.168.5.12",
+                        22,
+                        "bob",
+                        new Login.KeyFile("/k", SecretRef.keyPassphrase("node2")),
+                        SecretRef.sudoPassword("node2"),
+                        null),
+                access(draft, 1));
     }
 
     @Test
     void anEmptyOwnSettingIsTheSharedOne() {
-        ClusterDraft draft = with(with(good().withSsh(new ClusterDraft.Ssh(" ann ", " 2222 ", " Agent ", "", " NONE ", "")), "nodes[0].ssh.user", "  "), "nodes[0].ssh.port", " ");
+        ClusterDraft draft = with(
+                with(
+                        good().withSsh(new ClusterDraft.Ssh(" ann ", " 2222 ", " Agent ", "", " NONE ", "")),
+                        "nodes[0].ssh.user",
+                        "  "),
+                "nodes[0].ssh.port",
+                " ");
         assertEquals(new SshAccess("192.168.5.11", 2222, "ann", new Login.Agent(), null, null), access(draft, 0));
     }
 
@@ -45,15 +75,24 @@ class SshSettingsTest {
 
     @Test
     void rootNeedsNoSudo() {
-        assertNull(access(with(with(good(), "ssh.user", "root"), "ssh.sudo", "password"), 0).sudoPassword());
+        assertNull(access(with(with(good(), "ssh.user", "root"), "ssh.sudo", "password"), 0)
+                .sudoPassword());
         assertNull(access(with(good(), "nodes[0].ssh.user", "root"), 0).sudoPassword());
         assertNotNull(access(with(good(), "nodes[0].ssh.user", "root"), 1).sudoPassword());
     }
 
     @ParameterizedTest
-    @CsvSource({"gate, ann@gate", "gate:2222, ann@gate:2222", "bob@gate, bob@gate", "bob@192.168.5.1:23, bob@192.168.5.1:23", "a@b@gate, a@b@gate", "GATE.home.arpa, ann@gate.home.arpa"})
+    @CsvSource({
+        "gate, ann@gate",
+        "gate:2222, ann@gate:2222",
+        "bob@gate, bob@gate",
+        "bob@192.168.5.1:23, bob@192.168.5.1:23",
+        "a@b@gate, a@b@gate",
+        "GATE.home.arpa, ann@gate.home.arpa"
+    })
     void aJumpHostTakesTheNodesUserAndLogin(String typed, String destination) {
-        SshAccess jump = Objects.requireNonNull(access(with(good(), "ssh.jump", typed), 0).jump());
+        SshAccess jump = Objects.requireNonNull(
+                access(with(good(), "ssh.jump", typed), 0).jump());
         assertEquals(destination, jump.destination());
         assertEquals(access(good(), 0).login(), jump.login());
         assertNull(jump.sudoPassword());
@@ -82,14 +121,18 @@ class SshSettingsTest {
 
     @Test
     void anInterfaceIsTakenOver() {
-        ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(with(good(), "nodes[0].interface", " enp0s31f6.100 ")).spec());
+        ClusterSpec spec =
+                Objects.requireNonNull(ClusterDrafts.check(with(good(), "nodes[0].interface", " enp0s31f6.100 "))
+                        .spec());
         assertEquals("enp0s31f6.100", spec.nodes().get(0).networkInterface());
         assertNull(spec.nodes().get(1).networkInterface());
     }
 
     private static SshAccess access(ClusterDraft draft, int node) {
         Checked checked = ClusterDrafts.check(draft);
-        assertEquals(List.of(), checked.problems().stream().filter(problem -> problem.blocks()).toList());
+        assertEquals(
+                List.of(),
+                checked.problems().stream().filter(problem -> problem.blocks()).toList());
         return Objects.requireNonNull(checked.spec()).nodes().get(node).access();
     }
 }

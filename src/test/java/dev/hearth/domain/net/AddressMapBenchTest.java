@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Prints what the model of a /16 map costs, next to filling an array of its size: on the clock, and of the processor, which other programs do not take away. */
+/**
+ * Prints what the model of a /16 map costs, next to filling an array of its size: on the clock, and of the processor,
+ * which other programs do not take away.
+ */
 @Tag("bench")
 class AddressMapBenchTest {
     private static final int ROUNDS = 300;
@@ -32,12 +35,19 @@ class AddressMapBenchTest {
             Arrays.fill(cells, nodes);
             return cells[nodes];
         });
-        System.out.printf(Locale.ROOT, "map of a /16, %d nodes, with conflicts and runs: clock %s, processor %s; filling an array: processor %s; ratio %.1f%n",
-                nodes, shown(map.clock), shown(map.processor), shown(fill.processor), map.processor[ROUNDS / 2] / fill.processor[ROUNDS / 2]);
+        System.out.printf(
+                Locale.ROOT,
+                "map of a /16, %d nodes, with conflicts and runs: clock %s, processor %s; filling an array: processor %s; ratio %.1f%n",
+                nodes,
+                shown(map.clock),
+                shown(map.processor),
+                shown(fill.processor),
+                map.processor[ROUNDS / 2] / fill.processor[ROUNDS / 2]);
     }
 
     private static String shown(double[] milliseconds) {
-        return String.format(Locale.ROOT, "median %.3f ms, p95 %.3f ms", milliseconds[ROUNDS / 2], milliseconds[ROUNDS * 95 / 100]);
+        return String.format(
+                Locale.ROOT, "median %.3f ms, p95 %.3f ms", milliseconds[ROUNDS / 2], milliseconds[ROUNDS * 95 / 100]);
     }
 
     private static Times times(IntSupplier work) {

@@ -21,21 +21,46 @@ import org.junit.jupiter.api.Test;
 
 class AddressMapTest {
     /** The most particular first. */
-    private static final List<Kind> ON_TOP =
-            List.of(Kind.NETWORK, Kind.BROADCAST, Kind.GATEWAY, Kind.NODE, Kind.VIP, Kind.TRAEFIK, Kind.DNS, Kind.DESKTOP, Kind.POOL, Kind.DHCP, Kind.RESERVED);
+    private static final List<Kind> ON_TOP = List.of(
+            Kind.NETWORK,
+            Kind.BROADCAST,
+            Kind.GATEWAY,
+            Kind.NODE,
+            Kind.VIP,
+            Kind.TRAEFIK,
+            Kind.DNS,
+            Kind.DESKTOP,
+            Kind.POOL,
+            Kind.DHCP,
+            Kind.RESERVED);
 
     @Test
     void drawsTheGuidesPlan() {
-        Claims claims = new Claims(Cidr.of("192.168.5.0/24"), List.of(
-                Claim.of(Owner.GATEWAY, Ipv4.of("192.168.5.1")),
-                Claim.of(Owner.node("node1"), Ipv4.of("192.168.5.11")),
-                new Claim(Owner.DHCP, AddressRange.of("192.168.5.100-150")),
-                Claim.of(Owner.VIP, Ipv4.of("192.168.5.200")),
-                new Claim(Owner.POOL, AddressRange.of("192.168.5.201-220")),
-                Claim.of(Owner.TRAEFIK, Ipv4.of("192.168.5.201"))));
+        Claims claims = new Claims(
+                Cidr.of("192.168.5.0/24"),
+                List.of(
+                        Claim.of(Owner.GATEWAY, Ipv4.of("192.168.5.1")),
+                        Claim.of(Owner.node("node1"), Ipv4.of("192.168.5.11")),
+                        new Claim(Owner.DHCP, AddressRange.of("192.168.5.100-150")),
+                        Claim.of(Owner.VIP, Ipv4.of("192.168.5.200")),
+                        new Claim(Owner.POOL, AddressRange.of("192.168.5.201-220")),
+                        Claim.of(Owner.TRAEFIK, Ipv4.of("192.168.5.201"))));
         AddressMap map = AddressMap.of(claims);
         assertEquals(256, map.size());
-        assertEquals(List.of("0+1 network", "1+1 gateway", "2+9 ", "11+1 node:node1", "12+88 ", "100+51 dhcp", "151+49 ", "200+1 vip", "201+1 traefik", "202+19 pool", "221+34 ", "255+1 broadcast"),
+        assertEquals(
+                List.of(
+                        "0+1 network",
+                        "1+1 gateway",
+                        "2+9 ",
+                        "11+1 node:node1",
+                        "12+88 ",
+                        "100+51 dhcp",
+                        "151+49 ",
+                        "200+1 vip",
+                        "201+1 traefik",
+                        "202+19 pool",
+                        "221+34 ",
+                        "255+1 broadcast"),
                 map.runs().stream().map(AddressMapTest::shown).toList());
         assertEquals(List.of(Owner.TRAEFIK, Owner.POOL), map.owners(201));
         assertEquals(List.of(), map.owners(2));
@@ -47,17 +72,35 @@ class AddressMapTest {
 
     @Test
     void marksWhereOwnersCollideAndNowhereElse() {
-        AddressMap map = AddressMap.of(new Claims(Cidr.of("192.168.5.0/28"), List.of(
-                new Claim(Owner.POOL, AddressRange.of("192.168.5.4-8")),
-                new Claim(Owner.DHCP, AddressRange.of("192.168.5.7-17")),
-                Claim.of(Owner.VIP, Ipv4.of("192.168.5.2")))));
-        assertEquals(List.of("0+1 network", "1+1 ", "2+1 vip", "3+1 ", "4+3 pool", "7+2 pool!", "9+6 dhcp", "15+1 broadcast"), map.runs().stream().map(AddressMapTest::shown).toList());
+        AddressMap map = AddressMap.of(new Claims(
+                Cidr.of("192.168.5.0/28"),
+                List.of(
+                        new Claim(Owner.POOL, AddressRange.of("192.168.5.4-8")),
+                        new Claim(Owner.DHCP, AddressRange.of("192.168.5.7-17")),
+                        Claim.of(Owner.VIP, Ipv4.of("192.168.5.2")))));
+        assertEquals(
+                List.of(
+                        "0+1 network",
+                        "1+1 ",
+                        "2+1 vip",
+                        "3+1 ",
+                        "4+3 pool",
+                        "7+2 pool!",
+                        "9+6 dhcp",
+                        "15+1 broadcast"),
+                map.runs().stream().map(AddressMapTest::shown).toList());
     }
 
     @Test
     void aSubnetOfOneOrTwoHasNoNetworkAddress() {
-        assertEquals(List.of("0+2 "), AddressMap.of(new Claims(Cidr.of("192.168.5.8/31"), List.of())).runs().stream().map(AddressMapTest::shown).toList());
-        assertEquals(1, AddressMap.of(new Claims(Cidr.of("192.168.5.8/32"), List.of())).size());
+        assertEquals(
+                List.of("0+2 "),
+                AddressMap.of(new Claims(Cidr.of("192.168.5.8/31"), List.of())).runs().stream()
+                        .map(AddressMapTest::shown)
+                        .toList());
+        assertEquals(
+                1,
+                AddressMap.of(new Claims(Cidr.of("192.168.5.8/32"), List.of())).size());
     }
 
     @Test
@@ -76,17 +119,32 @@ class AddressMapTest {
         Laws.hold(150, random -> {
             Claims claims = RandomLans.muddle(random, 24);
             AddressMap map = AddressMap.of(claims);
-            Set<Integer> marked = map.runs().stream().filter(AddressMap.Run::conflict).flatMap(run -> IntStream.range(run.start(), run.start() + run.length()).boxed())
+            Set<Integer> marked = map.runs().stream()
+                    .filter(AddressMap.Run::conflict)
+                    .flatMap(run -> IntStream.range(run.start(), run.start() + run.length())
+                            .boxed())
                     .collect(Collectors.toSet());
-            List<Claim> all = Stream.concat(claims.list().stream(),
-                    Stream.of(Claim.of(Owner.NETWORK, claims.subnet().first()), Claim.of(Owner.BROADCAST, claims.subnet().last()))).toList();
+            List<Claim> all = Stream.concat(
+                            claims.list().stream(),
+                            Stream.of(
+                                    Claim.of(Owner.NETWORK, claims.subnet().first()),
+                                    Claim.of(Owner.BROADCAST, claims.subnet().last())))
+                    .toList();
             for (int cell = 0; cell < map.size(); cell++) {
                 Ipv4 address = claims.subnet().first().plus(cell);
-                List<Owner> owners = all.stream().filter(claim -> claim.addresses().contains(address)).map(Claim::owner)
-                        .sorted(Comparator.<Owner>comparingInt(owner -> ON_TOP.indexOf(owner.kind())).thenComparing(Owner::name)).toList();
+                List<Owner> owners = all.stream()
+                        .filter(claim -> claim.addresses().contains(address))
+                        .map(Claim::owner)
+                        .sorted(Comparator.<Owner>comparingInt(owner -> ON_TOP.indexOf(owner.kind()))
+                                .thenComparing(Owner::name))
+                        .toList();
                 assertEquals(owners.stream().findFirst(), map.owner(cell), address::toString);
                 assertEquals(owners, map.owners(cell), address::toString);
-                assertEquals(claims.conflicts().stream().anyMatch(conflict -> conflict.addresses().contains(address)), marked.contains(cell), address::toString);
+                assertEquals(
+                        claims.conflicts().stream()
+                                .anyMatch(conflict -> conflict.addresses().contains(address)),
+                        marked.contains(cell),
+                        address::toString);
                 assertEquals(address, map.address(cell));
                 assertEquals(Optional.of(cell), map.cell(address));
             }
@@ -107,7 +165,8 @@ class AddressMapTest {
                     assertEquals(run.owner(), map.owner(cell));
                 }
                 if (before != null) {
-                    assertNotEquals(Map.entry(before.owner(), before.conflict()), Map.entry(run.owner(), run.conflict()));
+                    assertNotEquals(
+                            Map.entry(before.owner(), before.conflict()), Map.entry(run.owner(), run.conflict()));
                 }
                 before = run;
                 next = run.start() + run.length();
@@ -120,11 +179,14 @@ class AddressMapTest {
     void everyKindThatCanBeOnALanHasItsPlaceOnTheMap() {
         Map<Kind, Integer> places = new EnumMap<>(Kind.class);
         ON_TOP.forEach(kind -> places.put(kind, ON_TOP.indexOf(kind)));
-        List<Kind> without = Stream.of(Kind.values()).filter(kind -> !places.containsKey(kind)).toList();
+        List<Kind> without = Stream.of(Kind.values())
+                .filter(kind -> !places.containsKey(kind))
+                .toList();
         assertEquals(List.of(Kind.SUBNET, Kind.PODS, Kind.SERVICES), without);
     }
 
     private static String shown(AddressMap.Run run) {
-        return run.start() + "+" + run.length() + " " + run.owner().map(Owner::toString).orElse("") + (run.conflict() ? "!" : "");
+        return run.start() + "+" + run.length() + " "
+                + run.owner().map(Owner::toString).orElse("") + (run.conflict() ? "!" : "");
     }
 }

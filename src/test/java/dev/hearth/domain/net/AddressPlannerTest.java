@@ -52,10 +52,13 @@ class AddressPlannerTest {
         "192.168.5.0/24, , , 0, 192.168.5.200, 192.168.5.201-192.168.5.202",
         "192.168.5.0/24, , , -7, 192.168.5.200, 192.168.5.201-192.168.5.202"
     })
-    void proposesNearTheTopInNumbersThatPeopleRemember(String subnet, String gateway, String dhcp, int size, String vip, String pool) {
+    void proposesNearTheTopInNumbersThatPeopleRemember(
+            String subnet, String gateway, String dhcp, int size, String vip, String pool) {
         Lan lan = lan(subnet, gateway, dhcp);
         AddressRange block = AddressRange.of(pool);
-        assertEquals(Optional.of(new AddressPlan(lan, Ipv4.of(vip), block, block.first())), AddressPlanner.propose(lan, size));
+        assertEquals(
+                Optional.of(new AddressPlan(lan, Ipv4.of(vip), block, block.first())),
+                AddressPlanner.propose(lan, size));
     }
 
     @ParameterizedTest
@@ -74,8 +77,17 @@ class AddressPlannerTest {
 
     @Test
     void keepsPoolAndVipApartWhenTheyFitNoOtherWay() {
-        Lan lan = new Lan(Cidr.of("192.168.5.0/29"), Ipv4.of("192.168.5.2"), List.of(Ipv4.of("192.168.5.4")), null, Ipv4.of("192.168.5.6"), new TreeMap<>());
-        assertEquals(Optional.of(new AddressPlan(lan, Ipv4.of("192.168.5.3"), AddressRange.of("192.168.5.5"), Ipv4.of("192.168.5.5"))), AddressPlanner.propose(lan, 20));
+        Lan lan = new Lan(
+                Cidr.of("192.168.5.0/29"),
+                Ipv4.of("192.168.5.2"),
+                List.of(Ipv4.of("192.168.5.4")),
+                null,
+                Ipv4.of("192.168.5.6"),
+                new TreeMap<>());
+        assertEquals(
+                Optional.of(new AddressPlan(
+                        lan, Ipv4.of("192.168.5.3"), AddressRange.of("192.168.5.5"), Ipv4.of("192.168.5.5"))),
+                AddressPlanner.propose(lan, 20));
     }
 
     @ParameterizedTest
@@ -90,7 +102,9 @@ class AddressPlannerTest {
                 assertEquals(List.of(), plan.conflicts());
                 assertEquals(plan.pool().first(), plan.traefik());
                 assertEquals(lan, plan.lan());
-                assertTrue(Claims.of(lan).list().stream().noneMatch(claim -> claim.addresses().overlaps(plan.pool()) || claim.addresses().contains(plan.vip())));
+                assertTrue(Claims.of(lan).list().stream()
+                        .noneMatch(claim -> claim.addresses().overlaps(plan.pool())
+                                || claim.addresses().contains(plan.vip())));
             });
         });
         assertTrue(proposed[0] > 100, () -> "too few proposals to show anything: " + proposed[0]);
@@ -103,8 +117,10 @@ class AddressPlannerTest {
             SortedMap<String, Ipv4> nodes = new TreeMap<>(clean.nodes());
             nodes.put("wrong", RandomLans.address(random, clean.subnet().range()));
             nodes.put("same", nodes.get("wrong"));
-            Lan lan = new Lan(clean.subnet(), clean.gateway(), clean.dnsServers(), clean.dhcp(), clean.desktop(), nodes);
-            AddressPlanner.propose(lan, 20).ifPresent(plan -> assertEquals(Claims.of(lan).conflicts(), plan.conflicts()));
+            Lan lan =
+                    new Lan(clean.subnet(), clean.gateway(), clean.dnsServers(), clean.dhcp(), clean.desktop(), nodes);
+            AddressPlanner.propose(lan, 20)
+                    .ifPresent(plan -> assertEquals(Claims.of(lan).conflicts(), plan.conflicts()));
         });
     }
 
@@ -116,11 +132,22 @@ class AddressPlannerTest {
             int size = 1 + random.nextInt(30);
             Optional<AddressPlan> before = AddressPlanner.propose(lan, size);
             Ipv4 address = RandomLans.address(random, lan.subnet().hosts());
-            if (before.isPresent() && !before.get().pool().contains(address) && !before.get().vip().equals(address)) {
+            if (before.isPresent()
+                    && !before.get().pool().contains(address)
+                    && !before.get().vip().equals(address)) {
                 proposed[0]++;
                 SortedMap<String, Ipv4> nodes = new TreeMap<>(lan.nodes());
                 nodes.put("later", address);
-                AddressPlan after = AddressPlanner.propose(new Lan(lan.subnet(), lan.gateway(), lan.dnsServers(), lan.dhcp(), lan.desktop(), nodes), size).orElseThrow();
+                AddressPlan after = AddressPlanner.propose(
+                                new Lan(
+                                        lan.subnet(),
+                                        lan.gateway(),
+                                        lan.dnsServers(),
+                                        lan.dhcp(),
+                                        lan.desktop(),
+                                        nodes),
+                                size)
+                        .orElseThrow();
                 assertEquals(before.get().vip(), after.vip());
                 assertEquals(before.get().pool(), after.pool());
             }
@@ -140,10 +167,19 @@ class AddressPlannerTest {
             boolean[] free = new boolean[(int) hosts];
             for (int i = 0; i < hosts; i++) {
                 Ipv4 address = lan.subnet().hosts().first().plus(i);
-                free[i] = claims.list().stream().noneMatch(claim -> claim.addresses().contains(address));
+                free[i] = claims.list().stream()
+                        .noneMatch(claim -> claim.addresses().contains(address));
             }
-            long expected = LongStream.iterate(most, size -> size >= smallest, size -> size - 1).filter(size -> hasRoom(free, size)).findFirst().orElse(0);
-            assertEquals(expected, AddressPlanner.propose(lan, wish).map(plan -> plan.pool().size()).orElse(0L), lan::toString);
+            long expected = LongStream.iterate(most, size -> size >= smallest, size -> size - 1)
+                    .filter(size -> hasRoom(free, size))
+                    .findFirst()
+                    .orElse(0);
+            assertEquals(
+                    expected,
+                    AddressPlanner.propose(lan, wish)
+                            .map(plan -> plan.pool().size())
+                            .orElse(0L),
+                    lan::toString);
         });
     }
 
@@ -151,13 +187,21 @@ class AddressPlannerTest {
     void theVipIsBesideThePoolWhereverThereIsABlockForBoth() {
         Laws.hold(500, random -> {
             Lan lan = RandomLans.clean(random, 20);
-            AddressPlanner.propose(lan, 8).filter(plan -> !plan.vip().plus(1).equals(plan.pool().first())).ifPresent(plan -> {
-                List<AddressRange> free = List.of(lan.subnet().hosts());
-                for (Claim claim : Claims.of(lan).list()) {
-                    free = free.stream().flatMap(range -> range.minus(claim.addresses()).stream()).toList();
-                }
-                assertTrue(free.stream().noneMatch(range -> range.size() > plan.pool().size()), plan::toString);
-            });
+            AddressPlanner.propose(lan, 8)
+                    .filter(plan -> !plan.vip().plus(1).equals(plan.pool().first()))
+                    .ifPresent(plan -> {
+                        List<AddressRange> free = List.of(lan.subnet().hosts());
+                        for (Claim claim : Claims.of(lan).list()) {
+                            free = free.stream()
+                                    .flatMap(range -> range.minus(claim.addresses()).stream())
+                                    .toList();
+                        }
+                        assertTrue(
+                                free.stream()
+                                        .noneMatch(range ->
+                                                range.size() > plan.pool().size()),
+                                plan::toString);
+                    });
         });
     }
 
@@ -175,6 +219,12 @@ class AddressPlannerTest {
     }
 
     private static Lan lan(String subnet, String gateway, String dhcp) {
-        return new Lan(Cidr.of(subnet), gateway == null ? null : Ipv4.of(gateway), List.of(), dhcp == null ? null : AddressRange.of(dhcp), null, new TreeMap<>(Map.of()));
+        return new Lan(
+                Cidr.of(subnet),
+                gateway == null ? null : Ipv4.of(gateway),
+                List.of(),
+                dhcp == null ? null : AddressRange.of(dhcp),
+                null,
+                new TreeMap<>(Map.of()));
     }
 }

@@ -36,8 +36,22 @@ class AddressRangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "-", "192.168.5.5-192.168.5.4", "192.168.5.5-4", "192.168.5.5-", "-192.168.5.5", "192.168.5.5-256", "192.168.5.5-192.168.5.6-7", "192.168.5.1/24", "a-b",
-        "192.168.5.5-6.7", "192.168.5.5..192.168.5.9", "192.168.5.5-06"})
+    @ValueSource(
+            strings = {
+                "",
+                "-",
+                "192.168.5.5-192.168.5.4",
+                "192.168.5.5-4",
+                "192.168.5.5-",
+                "-192.168.5.5",
+                "192.168.5.5-256",
+                "192.168.5.5-192.168.5.6-7",
+                "192.168.5.1/24",
+                "a-b",
+                "192.168.5.5-6.7",
+                "192.168.5.5..192.168.5.9",
+                "192.168.5.5-06"
+            })
     void refusesWhatIsNoRange(String text) {
         assertEquals(Optional.empty(), AddressRange.parse(text));
         assertThrows(IllegalArgumentException.class, () -> AddressRange.of(text));
@@ -79,7 +93,9 @@ class AddressRangeTest {
     @Test
     void whatIsTakenAwayLeavesPiecesInOrder() {
         AddressRange whole = AddressRange.of("10.0.0.1-9");
-        assertEquals(List.of(AddressRange.of("10.0.0.1-3"), AddressRange.of("10.0.0.6-9")), whole.minus(AddressRange.of("10.0.0.4-5")));
+        assertEquals(
+                List.of(AddressRange.of("10.0.0.1-3"), AddressRange.of("10.0.0.6-9")),
+                whole.minus(AddressRange.of("10.0.0.4-5")));
         assertEquals(List.of(whole), whole.minus(AddressRange.of("10.0.0.10-12")));
         assertEquals(List.of(), whole.minus(whole));
         assertEquals(List.of(), AddressRange.of("0.0.0.0/0").minus(AddressRange.of("0.0.0.0/0")));
@@ -87,7 +103,10 @@ class AddressRangeTest {
 
     private static Set<Ipv4> set(List<AddressRange> ranges) {
         Set<Ipv4> set = new TreeSet<>();
-        ranges.forEach(range -> LongStream.rangeClosed(range.first().bits(), range.last().bits()).mapToObj(Ipv4::new).forEach(set::add));
+        ranges.forEach(range -> LongStream.rangeClosed(
+                        range.first().bits(), range.last().bits())
+                .mapToObj(Ipv4::new)
+                .forEach(set::add));
         return set;
     }
 }

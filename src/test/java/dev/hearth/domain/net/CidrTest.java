@@ -36,15 +36,35 @@ class CidrTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"192.168.5.7/24, 192.168.5.0/24", "192.168.5.255/25, 192.168.5.128/25", "10.1.2.3/0, 0.0.0.0/0", "' 10.1.2.3/16 ', 10.1.0.0/16"})
+    @CsvSource({
+        "192.168.5.7/24, 192.168.5.0/24",
+        "192.168.5.255/25, 192.168.5.128/25",
+        "10.1.2.3/0, 0.0.0.0/0",
+        "' 10.1.2.3/16 ', 10.1.0.0/16"
+    })
     void guessesWhatWasMeantWhenHostBitsAreSet(String text, String meant) {
         assertEquals(Optional.empty(), Cidr.parse(text));
         assertEquals(Optional.of(Cidr.of(meant)), Cidr.suggest(text));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "/", "192.168.5.0", "192.168.5.0/", "192.168.5.0/33", "192.168.5.0/-1", "192.168.5.0/024", "192.168.5/24", "/24", "192.168.5.0/24/24", "192.168.5.0/2a",
-        "192.168.5.0/100", "192.168.5.0 24", "256.0.0.0/8"})
+    @ValueSource(
+            strings = {
+                "",
+                "/",
+                "192.168.5.0",
+                "192.168.5.0/",
+                "192.168.5.0/33",
+                "192.168.5.0/-1",
+                "192.168.5.0/024",
+                "192.168.5/24",
+                "/24",
+                "192.168.5.0/24/24",
+                "192.168.5.0/2a",
+                "192.168.5.0/100",
+                "192.168.5.0 24",
+                "256.0.0.0/8"
+            })
     void refusesWhatIsNoSubnet(String text) {
         assertEquals(Optional.empty(), Cidr.suggest(text));
         assertEquals(Optional.empty(), Cidr.parse(text));

@@ -35,8 +35,12 @@ class DhcpAdviceTest {
 
     @Test
     void keepsNodesOutToo() {
-        AddressPlan plan = plan(AddressRange.of("192.168.5.2-254"), Map.of("node1", Ipv4.of("192.168.5.20"), "node2", Ipv4.of("192.168.5.21")));
-        assertEquals(AddressRange.of("192.168.5.22-199"), DhcpAdvice.of(plan).orElseThrow().enter());
+        AddressPlan plan = plan(
+                AddressRange.of("192.168.5.2-254"),
+                Map.of("node1", Ipv4.of("192.168.5.20"), "node2", Ipv4.of("192.168.5.21")));
+        assertEquals(
+                AddressRange.of("192.168.5.22-199"),
+                DhcpAdvice.of(plan).orElseThrow().enter());
     }
 
     @Test
@@ -55,9 +59,11 @@ class DhcpAdviceTest {
         Laws.hold(400, random -> {
             Lan lan = RandomLans.clean(random, 20);
             AddressRange dhcp = RandomLans.range(random, lan.subnet().hosts());
-            AddressPlanner.propose(with(lan, null), 20).map(plan -> new AddressPlan(with(lan, dhcp), plan.vip(), plan.pool(), plan.traefik())).ifPresent(plan ->
-                    DhcpAdvice.of(plan).ifPresent(advice -> {
-                        AddressPlan followed = new AddressPlan(with(lan, advice.enter()), plan.vip(), plan.pool(), plan.traefik());
+            AddressPlanner.propose(with(lan, null), 20)
+                    .map(plan -> new AddressPlan(with(lan, dhcp), plan.vip(), plan.pool(), plan.traefik()))
+                    .ifPresent(plan -> DhcpAdvice.of(plan).ifPresent(advice -> {
+                        AddressPlan followed =
+                                new AddressPlan(with(lan, advice.enter()), plan.vip(), plan.pool(), plan.traefik());
                         assertEquals(List.of(), followed.conflicts());
                         assertTrue(dhcp.contains(advice.enter()));
                         assertFalse(DhcpAdvice.of(followed).orElseThrow().changes());
@@ -66,7 +72,10 @@ class DhcpAdviceTest {
     }
 
     private static AddressPlan plan(AddressRange dhcp, Map<String, Ipv4> nodes) {
-        Lan lan = new Lan(Cidr.of("192.168.5.0/24"), Ipv4.of("192.168.5.1"), List.of(), dhcp, null, new TreeMap<>(nodes)).withDesktop(Ipv4.of("192.168.5.60"));
-        return new AddressPlan(lan, Ipv4.of("192.168.5.200"), AddressRange.of("192.168.5.201-220"), Ipv4.of("192.168.5.201"));
+        Lan lan = new Lan(
+                        Cidr.of("192.168.5.0/24"), Ipv4.of("192.168.5.1"), List.of(), dhcp, null, new TreeMap<>(nodes))
+                .withDesktop(Ipv4.of("192.168.5.60"));
+        return new AddressPlan(
+                lan, Ipv4.of("192.168.5.200"), AddressRange.of("192.168.5.201-220"), Ipv4.of("192.168.5.201"));
     }
 }

@@ -14,16 +14,45 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class Ipv4Test {
     @ParameterizedTest
-    @CsvSource({"0.0.0.0, 0", "0.0.0.1, 1", "0.0.1.0, 256", "1.2.3.4, 16909060", "255.255.255.255, 4294967295", "' 10.0.0.9 ', 167772169"})
+    @CsvSource({
+        "0.0.0.0, 0",
+        "0.0.0.1, 1",
+        "0.0.1.0, 256",
+        "1.2.3.4, 16909060",
+        "255.255.255.255, 4294967295",
+        "' 10.0.0.9 ', 167772169"
+    })
     void readsDottedDecimal(String text, long bits) {
         assertEquals(Optional.of(new Ipv4(bits)), Ipv4.parse(text));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "", " ", "1.2.3", "1.2.3.4.5", "1.2.3.", ".1.2.3", "1..2.3", "256.1.1.1", "1.2.3.256", "1.2.3.999", "1.2.3.1000", "01.2.3.4", "1.2.3.00", "1.2.3.-4", "+1.2.3.4",
-        "0x1.2.3.4", "a.b.c.d", "1.2.3.4/24", "1.2. 3.4", "::1", "1,2,3,4", "99999999999.1.1.1", "١.2.3.4"
-    })
+    @ValueSource(
+            strings = {
+                "",
+                " ",
+                "1.2.3",
+                "1.2.3.4.5",
+                "1.2.3.",
+                ".1.2.3",
+                "1..2.3",
+                "256.1.1.1",
+                "1.2.3.256",
+                "1.2.3.999",
+                "1.2.3.1000",
+                "01.2.3.4",
+                "1.2.3.00",
+                "1.2.3.-4",
+                "+1.2.3.4",
+                "0x1.2.3.4",
+                "a.b.c.d",
+                "1.2.3.4/24",
+                "1.2. 3.4",
+                "::1",
+                "1,2,3,4",
+                "99999999999.1.1.1",
+                "١.2.3.4"
+            })
     void refusesWhatSomeReadOtherwise(String text) {
         assertEquals(Optional.empty(), Ipv4.parse(text));
         assertThrows(IllegalArgumentException.class, () -> Ipv4.of(text));
@@ -48,7 +77,8 @@ class Ipv4Test {
     void endsAtItsEnds() {
         assertEquals(Ipv4.of("255.255.255.255"), Ipv4.of("255.255.255.254").plus(1));
         assertEquals(Ipv4.of("0.0.0.0"), Ipv4.of("0.0.0.1").plus(-1));
-        assertThrows(IllegalArgumentException.class, () -> Ipv4.of("255.255.255.255").plus(1));
+        assertThrows(
+                IllegalArgumentException.class, () -> Ipv4.of("255.255.255.255").plus(1));
         assertThrows(IllegalArgumentException.class, () -> Ipv4.of("0.0.0.0").plus(-1));
     }
 }

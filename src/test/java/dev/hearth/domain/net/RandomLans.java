@@ -11,7 +11,8 @@ import java.util.TreeMap;
 
 /** Makes LANs as they are at home, and plans as people mistype them. */
 final class RandomLans {
-    private static final List<Cidr> HOMES = List.of(Cidr.of("192.168.0.0/16"), Cidr.of("172.16.0.0/12"), Cidr.of("10.44.0.0/14"), Cidr.of("10.128.0.0/9"));
+    private static final List<Cidr> HOMES = List.of(
+            Cidr.of("192.168.0.0/16"), Cidr.of("172.16.0.0/12"), Cidr.of("10.44.0.0/14"), Cidr.of("10.128.0.0/9"));
 
     private RandomLans() {}
 
@@ -21,13 +22,17 @@ final class RandomLans {
 
     static AddressRange range(Random random, AddressRange inside) {
         Ipv4 one = address(random, inside);
-        Ipv4 two = random.nextBoolean() ? address(random, inside) : new Ipv4(Math.min(one.bits() + random.nextInt(30), inside.last().bits()));
+        Ipv4 two = random.nextBoolean()
+                ? address(random, inside)
+                : new Ipv4(
+                        Math.min(one.bits() + random.nextInt(30), inside.last().bits()));
         return one.compareTo(two) <= 0 ? new AddressRange(one, two) : new AddressRange(two, one);
     }
 
     static Cidr subnet(Random random, int smallestPrefix) {
         int prefix = smallestPrefix + random.nextInt(31 - smallestPrefix);
-        return Cidr.around(address(random, HOMES.get(random.nextInt(HOMES.size())).range()), prefix);
+        return Cidr.around(
+                address(random, HOMES.get(random.nextInt(HOMES.size())).range()), prefix);
     }
 
     /** A LAN that works: machines have addresses of their own, nodes are outside of the DHCP range. */
@@ -36,7 +41,9 @@ final class RandomLans {
         AddressRange hosts = subnet.hosts();
         AddressRange dhcp = random.nextInt(3) == 0 ? null : range(random, hosts);
         Set<Ipv4> taken = new HashSet<>();
-        Ipv4 gateway = random.nextInt(4) == 0 ? null : random.nextBoolean() ? hosts.first() : random.nextBoolean() ? hosts.last() : address(random, hosts);
+        Ipv4 gateway = random.nextInt(4) == 0
+                ? null
+                : random.nextBoolean() ? hosts.first() : random.nextBoolean() ? hosts.last() : address(random, hosts);
         if (gateway != null) {
             taken.add(gateway);
         }
@@ -60,8 +67,11 @@ final class RandomLans {
 
     /** Claims that may be wrong in every way: anywhere in the subnet and a little around it, on top of one another. */
     static Claims muddle(Random random, int smallestPrefix) {
-        Cidr subnet = random.nextInt(8) == 0 ? Cidr.around(Ipv4.of("10.4" + (1 + random.nextInt(3)) + ".255.200"), 24) : subnet(random, smallestPrefix);
-        AddressRange around = new AddressRange(subnet.first().plus(-3), subnet.last().plus(3));
+        Cidr subnet = random.nextInt(8) == 0
+                ? Cidr.around(Ipv4.of("10.4" + (1 + random.nextInt(3)) + ".255.200"), 24)
+                : subnet(random, smallestPrefix);
+        AddressRange around =
+                new AddressRange(subnet.first().plus(-3), subnet.last().plus(3));
         List<Claim> list = new ArrayList<>();
         for (Owner owner : List.of(Owner.VIP, Owner.TRAEFIK, Owner.GATEWAY, Owner.DESKTOP)) {
             if (random.nextInt(4) > 0) {

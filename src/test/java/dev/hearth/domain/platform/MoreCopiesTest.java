@@ -52,32 +52,64 @@ class MoreCopiesTest {
     @Test
     void aDatabaseWithTwoInstancesGetsAThirdAndNothingElseOfItsFileChanges() {
         List<MoreCopies> found = in("apps/blog/db.yaml", DATABASE);
-        assertEquals(List.of(new MoreCopies(What.POSTGRES, List.of(new Line("apps/blog/db.yaml", 12, "  instances: 2   # until there is a third", "  instances: 3   # until there is a third")))), found);
-        assertEquals(Map.of("apps/blog/db.yaml", DATABASE.replace("instances: 2   #", "instances: 3   #")), found.getFirst().changed(Map.of("apps/blog/db.yaml", DATABASE, "other", "")));
-        assertEquals(List.of(), in("apps/blog/db.yaml", found.getFirst().changed(Map.of("apps/blog/db.yaml", DATABASE)).get("apps/blog/db.yaml")), "and is not offered again");
+        assertEquals(
+                List.of(new MoreCopies(
+                        What.POSTGRES,
+                        List.of(new Line(
+                                "apps/blog/db.yaml",
+                                12,
+                                "  instances: 2   # until there is a third",
+                                "  instances: 3   # until there is a third")))),
+                found);
+        assertEquals(
+                Map.of("apps/blog/db.yaml", DATABASE.replace("instances: 2   #", "instances: 3   #")),
+                found.getFirst().changed(Map.of("apps/blog/db.yaml", DATABASE, "other", "")));
+        assertEquals(
+                List.of(),
+                in(
+                        "apps/blog/db.yaml",
+                        found.getFirst()
+                                .changed(Map.of("apps/blog/db.yaml", DATABASE))
+                                .get("apps/blog/db.yaml")),
+                "and is not offered again");
     }
 
     @Test
     void longhornsChartAndItsSettingKeepNewVolumesThreeTimes() {
         List<MoreCopies> found = in("apps/manifests/longhorn.yaml", LONGHORN);
-        assertEquals(List.of(9, 11), found.getFirst().lines().stream().map(Line::number).toList());
-        assertEquals(LONGHORN.replace("ClassReplicaCount: 2", "ClassReplicaCount: 3").replace("\"2\"", "\"3\""),
-                found.getFirst().changed(Map.of("apps/manifests/longhorn.yaml", LONGHORN)).get("apps/manifests/longhorn.yaml"));
-        String setting = "apiVersion: longhorn.io/v1beta2\r\nkind: Setting\r\nmetadata:\r\n  name: default-replica-count\r\nvalue: \"2\"\r\n";
-        assertEquals(setting.replace("\"2\"", "\"3\""), in("a.yml", setting).getFirst().changed(Map.of("a.yml", setting)).get("a.yml"), "with the ends of its lines");
+        assertEquals(
+                List.of(9, 11),
+                found.getFirst().lines().stream().map(Line::number).toList());
+        assertEquals(
+                LONGHORN.replace("ClassReplicaCount: 2", "ClassReplicaCount: 3").replace("\"2\"", "\"3\""),
+                found.getFirst()
+                        .changed(Map.of("apps/manifests/longhorn.yaml", LONGHORN))
+                        .get("apps/manifests/longhorn.yaml"));
+        String setting =
+                "apiVersion: longhorn.io/v1beta2\r\nkind: Setting\r\nmetadata:\r\n  name: default-replica-count\r\nvalue: \"2\"\r\n";
+        assertEquals(
+                setting.replace("\"2\"", "\"3\""),
+                in("a.yml", setting)
+                        .getFirst()
+                        .changed(Map.of("a.yml", setting))
+                        .get("a.yml"),
+                "with the ends of its lines");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  instances: 1\n",
-        "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  instances: 25\n",
-        "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  # instances: 2\n  instances: 3\n",
-        "apiVersion: postgresql.cnpg.io/v1\nkind: Pooler\nspec:\n  instances: 2\n",
-        "apiVersion: cluster.x-k8s.io/v1\nkind: Cluster\nspec:\n  instances: 2\n",
-        "apiVersion: longhorn.io/v1beta2\nkind: Setting\nmetadata:\n  name: guaranteed-cpu\nvalue: \"2\"\n",
-        "# a StorageClass cannot be changed\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nprovisioner: driver.longhorn.io\nparameters:\n  numberOfReplicas: \"2\"\n",
-        "---\n---\n", "", "- a\n- {b: c\n",
-    })
+    @ValueSource(
+            strings = {
+                "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  instances: 1\n",
+                "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  instances: 25\n",
+                "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nspec:\n  # instances: 2\n  instances: 3\n",
+                "apiVersion: postgresql.cnpg.io/v1\nkind: Pooler\nspec:\n  instances: 2\n",
+                "apiVersion: cluster.x-k8s.io/v1\nkind: Cluster\nspec:\n  instances: 2\n",
+                "apiVersion: longhorn.io/v1beta2\nkind: Setting\nmetadata:\n  name: guaranteed-cpu\nvalue: \"2\"\n",
+                "# a StorageClass cannot be changed\napiVersion: storage.k8s.io/v1\nkind: StorageClass\nprovisioner: driver.longhorn.io\nparameters:\n  numberOfReplicas: \"2\"\n",
+                "---\n---\n",
+                "",
+                "- a\n- {b: c\n",
+            })
     void everythingElseStaysAsItIs(String content) {
         assertEquals(List.of(), in("apps/a.yaml", content));
     }

@@ -29,8 +29,7 @@ class StackCodeTest {
     @Test
     void isTheSameForTheSamePlaceWhateverTheMessageOrLine() {
         String first = StackCode.of(here("192.168.5.17"));
-        String second = StackCode.of(
-                here("192.168.5.18"));
+        String second = StackCode.of(here("192.168.5.18"));
         assertEquals(first, second);
     }
 
@@ -40,14 +39,22 @@ class StackCodeTest {
         StackTraceElement frame = new StackTraceElement("dev.hearth.A", "b", "A.java", 1);
         String plain = StackCode.of(with(new IllegalStateException(), frame));
         assertNotEquals(plain, StackCode.of(with(new IllegalArgumentException(), frame)));
-        assertNotEquals(plain, StackCode.of(with(new IllegalStateException(with(new IllegalArgumentException(), frame)), frame)));
+        assertNotEquals(
+                plain,
+                StackCode.of(with(new IllegalStateException(with(new IllegalArgumentException(), frame)), frame)));
     }
 
     @Test
     void doesNotDependOnGeneratedNames() {
         assertEquals(
-                StackCode.of(with(new Error(), new StackTraceElement("dev.hearth.A", "lambda$run$0", null, 1), new StackTraceElement("dev.hearth.A$$Lambda/0x00007f1", "run", null, 1))),
-                StackCode.of(with(new Error(), new StackTraceElement("dev.hearth.A", "lambda$run$7", null, 9), new StackTraceElement("dev.hearth.A$$Lambda/0x0000aa2", "run", null, 1))));
+                StackCode.of(with(
+                        new Error(),
+                        new StackTraceElement("dev.hearth.A", "lambda$run$0", null, 1),
+                        new StackTraceElement("dev.hearth.A$$Lambda/0x00007f1", "run", null, 1))),
+                StackCode.of(with(
+                        new Error(),
+                        new StackTraceElement("dev.hearth.A", "lambda$run$7", null, 9),
+                        new StackTraceElement("dev.hearth.A$$Lambda/0x0000aa2", "run", null, 1))));
     }
 
     @Test

@@ -11,7 +11,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class K3sVersionTest {
     @ParameterizedTest
-    @CsvSource({"v1.36.3+k3s1,v1.36.5+k3s1,true", "v1.36.9+k3s1,v1.36.10+k3s1,true", "v1.36.5+k3s1,v1.36.5+k3s2,true", "v1.36.5+k3s1,v1.37.0+k3s1,false", "v1.36.5+k3s1,v2.36.6+k3s1,false"})
+    @CsvSource({
+        "v1.36.3+k3s1,v1.36.5+k3s1,true",
+        "v1.36.9+k3s1,v1.36.10+k3s1,true",
+        "v1.36.5+k3s1,v1.36.5+k3s2,true",
+        "v1.36.5+k3s1,v1.37.0+k3s1,false",
+        "v1.36.5+k3s1,v2.36.6+k3s1,false"
+    })
     void theOlderOneComesFirst(String older, String newer, boolean sameMinor) {
         K3sVersion one = K3sVersion.parse(older).orElseThrow();
         K3sVersion two = K3sVersion.parse(newer).orElseThrow();

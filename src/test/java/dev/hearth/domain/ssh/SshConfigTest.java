@@ -60,21 +60,28 @@ class SshConfigTest {
         "bad.lab, 10.0.0.9, everybody, '', ~/.ssh/id_ed25519, '', false",
         "far, far, everybody, '', ~/.ssh/id_ed25519, '', true",
     })
-    void theFirstValueOfEachKeywordCounts(String alias, String host, String user, String port, String key, String jump, boolean command) {
+    void theFirstValueOfEachKeywordCounts(
+            String alias, String host, String user, String port, String key, String jump, boolean command) {
         assertEquals(new SshHost(alias, host, user, port, key, jump, command), config.host(alias));
     }
 
     @Test
     void thoseThatAreNamedWithoutWildcardsAreListedInTheirOrder() {
-        assertEquals(List.of("pi4", "pi5", "bastion", "good.lab", "bad.lab", "far"), config.hosts().stream().map(SshHost::alias).toList());
+        assertEquals(
+                List.of("pi4", "pi5", "bastion", "good.lab", "bad.lab", "far"),
+                config.hosts().stream().map(SshHost::alias).toList());
     }
 
     @Test
     void whatIsIncludedInABlockHoldsOnlyThere() {
-        Map<String, String> files = Map.of("conf.d/*", "Host nas\n  HostName 192.168.1.5\n", "only-pi", "User inner\nHost pi*\n  Port 99\n");
-        SshConfig included = SshConfig.parse("Include conf.d/* missing\nHost pi4\n  Include only-pi\n  User outer\nHost pi6\n  HostName 192.168.1.16\n",
+        Map<String, String> files = Map.of(
+                "conf.d/*", "Host nas\n  HostName 192.168.1.5\n", "only-pi", "User inner\nHost pi*\n  Port 99\n");
+        SshConfig included = SshConfig.parse(
+                "Include conf.d/* missing\nHost pi4\n  Include only-pi\n  User outer\nHost pi6\n  HostName 192.168.1.16\n",
                 pattern -> files.containsKey(pattern) ? List.of(files.get(pattern)) : List.of());
-        assertEquals(List.of("nas", "pi4", "pi6"), included.hosts().stream().map(SshHost::alias).toList());
+        assertEquals(
+                List.of("nas", "pi4", "pi6"),
+                included.hosts().stream().map(SshHost::alias).toList());
         assertEquals("192.168.1.5", included.host("nas").host());
         assertEquals(new SshHost("pi4", "pi4", "inner", "99", "", "", false), included.host("pi4"));
         assertEquals(new SshHost("pi6", "192.168.1.16", "", "", "", "", false), included.host("pi6"));
@@ -85,11 +92,13 @@ class SshConfigTest {
         AtomicInteger read = new AtomicInteger();
         String mutual = "Include conf.d/*\n";
         assertTrue(SshConfig.parse(mutual, pattern -> {
-            read.incrementAndGet();
-            return List.of(mutual, mutual, mutual, mutual);
-        }).endless());
+                    read.incrementAndGet();
+                    return List.of(mutual, mutual, mutual, mutual);
+                })
+                .endless());
         assertEquals(17, read.get());
-        assertFalse(SshConfig.parse(mutual, pattern -> read.incrementAndGet() < 17 + 17 ? List.of(mutual) : List.of()).endless());
+        assertFalse(SshConfig.parse(mutual, pattern -> read.incrementAndGet() < 17 + 17 ? List.of(mutual) : List.of())
+                .endless());
     }
 
     @Test
@@ -157,9 +166,22 @@ class SshConfigTest {
                 return !path.equals("~/.ssh/old key");
             }
         });
-        assertEquals(List.of("pi 1", "pi1", "pi2", "gate", "pi3"), read.hosts().stream().map(SshHost::alias).toList());
-        assertEquals(new SshHost("pi1", "192.168.1.21", "ann", "2201", "~/.ssh/192.168.1.21-ann-2201_pi1", "", false), read.host("pi1"));
-        assertEquals(new SshHost("pi2", "pi2.home.arpa", "everybody", "2299", "~/.ssh/pi2", "everybody@gate.example.com:2299", false), read.host("pi2"));
+        assertEquals(
+                List.of("pi 1", "pi1", "pi2", "gate", "pi3"),
+                read.hosts().stream().map(SshHost::alias).toList());
+        assertEquals(
+                new SshHost("pi1", "192.168.1.21", "ann", "2201", "~/.ssh/192.168.1.21-ann-2201_pi1", "", false),
+                read.host("pi1"));
+        assertEquals(
+                new SshHost(
+                        "pi2",
+                        "pi2.home.arpa",
+                        "everybody",
+                        "2299",
+                        "~/.ssh/pi2",
+                        "everybody@gate.example.com:2299",
+                        false),
+                read.host("pi2"));
         assertEquals("everybody@pi2.home.arpa:2299", read.host("gate").jump(), "two that lead through each other end");
         assertEquals(new SshHost("pi3", "pi3", "everybody", "", "", "", false), read.host("pi3"));
         assertEquals(List.of("Match !host pi3 user bob", "match exec \"test -e /tmp/away\""), read.unjudged());
@@ -171,7 +193,10 @@ class SshConfigTest {
         assertEquals("%h/~/x%z", read.host("a").key());
     }
 
-    /** What {@code ssh -v} of OpenSSH 9.2 tries, as root on a computer called vm.home.arpa; but for a variable that is not there, at which that ends. */
+    /**
+     * What {@code ssh -v} of OpenSSH 9.2 tries, as root on a computer called vm.home.arpa; but for a variable that is
+     * not there, at which that ends.
+     */
     @Test
     void tokensAndVariablesStandForWhatTheManualSays() {
         SshConfig.Computer computer = new SshConfig.Computer() {
@@ -182,7 +207,8 @@ class SshConfigTest {
 
             @Override
             public Optional<String> local(char token) {
-                return Optional.ofNullable(Map.of('u', "root", 'i', "0", 'l', "vm.home.arpa").get(token));
+                return Optional.ofNullable(
+                        Map.of('u', "root", 'i', "0", 'l', "vm.home.arpa").get(token));
             }
 
             @Override
@@ -192,42 +218,69 @@ class SshConfigTest {
         };
         for (String[] path : new String[][] {
             {"~/.ssh/%u_%i_%L_%l_%%_%n_%h_%p_%r_%k", "~/.ssh/root_0_vm_vm.home.arpa_%_pi_pi.home.arpa_2200_root_nas"},
-            {"${NOT_THERE}/x", ""}, {"${KEYS}/x_%u", "/media/$keys/x_root"}, {"~root/y", "~/y"}, {"${HOME}/.ssh/pi", "~/.ssh/pi"}, {"%d/.ssh/%%u", "~/.ssh/%u"},
+            {"${NOT_THERE}/x", ""},
+            {"${KEYS}/x_%u", "/media/$keys/x_root"},
+            {"~root/y", "~/y"},
+            {"${HOME}/.ssh/pi", "~/.ssh/pi"},
+            {"%d/.ssh/%%u", "~/.ssh/%u"},
             {"~/%C", "~/5a0d7db7e22cc746a100d5241417535a114d227e"},
         }) {
-            SshConfig read = SshConfig.parse("Host pi\nHostName %h.home.arpa\nPort 2200\nHostKeyAlias nas\nIdentityFile " + path[0] + "\nProxyJump %r@%h-%n-%d\n", computer);
-            assertEquals(new SshHost("pi", "pi.home.arpa", "", "2200", path[1], "root@pi.home.arpa-pi-%d", false), read.host("pi"));
+            SshConfig read = SshConfig.parse(
+                    "Host pi\nHostName %h.home.arpa\nPort 2200\nHostKeyAlias nas\nIdentityFile " + path[0]
+                            + "\nProxyJump %r@%h-%n-%d\n",
+                    computer);
+            assertEquals(
+                    new SshHost("pi", "pi.home.arpa", "", "2200", path[1], "root@pi.home.arpa-pi-%d", false),
+                    read.host("pi"));
         }
-        for (String[] agent : new String[][] {{"~/agent.sock", "~/agent.sock"}, {"$KEYS", "/media/$keys"}, {"none", ""}, {"SSH_AUTH_SOCK", ""}, {"$NOT_THERE", ""}}) {
-            assertEquals(agent[1], SshConfig.parse("Host pi\nIdentityAgent /of/pi\nHost *\nIdentityAgent " + agent[0] + "\n", computer).agent().orElse(""));
+        for (String[] agent : new String[][] {
+            {"~/agent.sock", "~/agent.sock"},
+            {"$KEYS", "/media/$keys"},
+            {"none", ""},
+            {"SSH_AUTH_SOCK", ""},
+            {"$NOT_THERE", ""}
+        }) {
+            assertEquals(
+                    agent[1],
+                    SshConfig.parse("Host pi\nIdentityAgent /of/pi\nHost *\nIdentityAgent " + agent[0] + "\n", computer)
+                            .agent()
+                            .orElse(""));
         }
     }
 
     @Test
     void aWayThroughSeveralHostsOrNoneStaysAsItIs() {
-        SshConfig jumps = SshConfig.parse("Host a\nProxyJump one,two\nHost b\nProxyJump none\nHost c\nProxyJump ann@192.168.1.1:2200\nHost *\nProxyJump d\n", pattern -> List.of());
-        assertEquals(List.of("one,two", "", "ann@192.168.1.1:2200"), jumps.hosts().stream().map(SshHost::jump).toList());
+        SshConfig jumps = SshConfig.parse(
+                "Host a\nProxyJump one,two\nHost b\nProxyJump none\nHost c\nProxyJump ann@192.168.1.1:2200\nHost *\nProxyJump d\n",
+                pattern -> List.of());
+        assertEquals(
+                List.of("one,two", "", "ann@192.168.1.1:2200"),
+                jumps.hosts().stream().map(SshHost::jump).toList());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "ann@192.168.1.11:2222|ann@192.168.1.11:2222",
-        "  192.168.1.11  |192.168.1.11",
-        "ssh pi@node1.home.arpa|pi@node1.home.arpa",
-        "ssh -p 2200 pi@node1|pi@node1:2200",
-        "ssh pi@node1 -p2200|pi@node1:2200",
-        "ssh://pi@node1:22/|pi@node1:22",
-        "pi@node1,|pi@node1",
-        "pi@node1   # the one in the attic|pi@node1",
-        "192.168.1.300|-",
-        "ann@192.168.1.11:70000|-",
-        "two words|-",
-        "ann@@host|-",
-        "$(reboot)|-",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ann@192.168.1.11:2222|ann@192.168.1.11:2222",
+                "  192.168.1.11  |192.168.1.11",
+                "ssh pi@node1.home.arpa|pi@node1.home.arpa",
+                "ssh -p 2200 pi@node1|pi@node1:2200",
+                "ssh pi@node1 -p2200|pi@node1:2200",
+                "ssh://pi@node1:22/|pi@node1:22",
+                "pi@node1,|pi@node1",
+                "pi@node1   # the one in the attic|pi@node1",
+                "192.168.1.300|-",
+                "ann@192.168.1.11:70000|-",
+                "two words|-",
+                "ann@@host|-",
+                "$(reboot)|-",
+            })
     void aLineIsReadAsPeopleWriteIt(String line, String expected) {
         HostLines lines = HostLines.parse("# comment\n\n" + line + "\n");
-        assertEquals(expected, lines.hosts().isEmpty() ? "-" : lines.hosts().getFirst().destination());
+        assertEquals(
+                expected,
+                lines.hosts().isEmpty() ? "-" : lines.hosts().getFirst().destination());
         assertEquals(expected.equals("-") ? List.of(new HostLines.Unread(3, line)) : List.of(), lines.unread());
     }
 }

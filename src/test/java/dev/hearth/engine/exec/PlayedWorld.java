@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A world that outlives runs and can lose its power: what steps do in it happens in two halves, and after the cut nothing
- * happens any more until it is switched on again. It watches locks and order from the inside.
+ * A world that outlives runs and can lose its power: what steps do in it happens in two halves, and after the cut
+ * nothing happens any more until it is switched on again. It watches locks and order from the inside.
  */
 final class PlayedWorld {
     private final Set<StepId> begun = ConcurrentHashMap.newKeySet();
@@ -39,7 +39,11 @@ final class PlayedWorld {
     }
 
     Plan plan(List<StepInfo> infos, boolean guidanceHolds) {
-        return Plan.of(infos.stream().map(info -> (Step) new TestStep(info, context -> probe(info), context -> act(info))).toList(), guidanceHolds);
+        return Plan.of(
+                infos.stream()
+                        .map(info -> (Step) new TestStep(info, context -> probe(info), context -> act(info)))
+                        .toList(),
+                guidanceHolds);
     }
 
     void cutPower() {
@@ -67,7 +71,9 @@ final class PlayedWorld {
 
     private Probe probe(StepInfo info) {
         needPower();
-        return done.contains(info.id()) ? Probe.satisfied("done") : Probe.needed(begun.contains(info.id()) ? "half done" : "missing");
+        return done.contains(info.id())
+                ? Probe.satisfied("done")
+                : Probe.needed(begun.contains(info.id()) ? "half done" : "missing");
     }
 
     private void act(StepInfo info) throws ProblemException, InterruptedException {

@@ -47,7 +47,8 @@ class RandomRunsOnThreadsTest {
 
         RunState endsReady() throws Exception {
             MemoryJournal journal = new MemoryJournal();
-            RunHandle run = new Engine(new JumpClock(), limits).start(plan, Event.Mode.APPLY, journal, entry -> {}, line -> {});
+            RunHandle run =
+                    new Engine(new JumpClock(), limits).start(plan, Event.Mode.APPLY, journal, entry -> {}, line -> {});
             assertEquals(Event.Outcome.READY, run.await());
             assertTrue(world.all(infos));
             assertTrue(world.nothingDoneTwice());
@@ -75,7 +76,10 @@ class RandomRunsOnThreadsTest {
     void everyRunBringsTheWorldAbout() {
         forSeeds(SEEDS, 0, any -> {
             any.endsReady();
-            assertEquals(any.infos.size(), any.endsReady().count(StepStatus.SATISFIED), "the second run finds all of it done");
+            assertEquals(
+                    any.infos.size(),
+                    any.endsReady().count(StepStatus.SATISFIED),
+                    "the second run finds all of it done");
         });
     }
 
@@ -93,39 +97,53 @@ class RandomRunsOnThreadsTest {
             AtomicInteger heard = new AtomicInteger();
             MemoryJournal journal = new MemoryJournal();
             java.util.concurrent.CountDownLatch known = new java.util.concurrent.CountDownLatch(1);
-            handle.set(new Engine(new JumpClock(), any.limits).start(any.plan, Event.Mode.APPLY, journal, entry -> {
-                if (heard.incrementAndGet() == at) {
-                    try {
-                        known.await();
-                    } catch (InterruptedException e) {
-                        throw new IllegalStateException(e);
-                    }
-                    handle.get().cancel(how);
-                }
-            }, line -> {}));
+            handle.set(new Engine(new JumpClock(), any.limits)
+                    .start(
+                            any.plan,
+                            Event.Mode.APPLY,
+                            journal,
+                            entry -> {
+                                if (heard.incrementAndGet() == at) {
+                                    try {
+                                        known.await();
+                                    } catch (InterruptedException e) {
+                                        throw new IllegalStateException(e);
+                                    }
+                                    handle.get().cancel(how);
+                                }
+                            },
+                            line -> {}));
             known.countDown();
             Event.Outcome outcome = handle.get().await();
             RunState state = handle.get().state();
-            assertEquals(state.count(StepStatus.CANCELLED) > 0 ? Event.Outcome.CANCELLED : Event.Outcome.READY, outcome);
+            assertEquals(
+                    state.count(StepStatus.CANCELLED) > 0 ? Event.Outcome.CANCELLED : Event.Outcome.READY, outcome);
             assertEquals(0, state.count(StepStatus.FAILED));
             assertEquals(state, RunState.replay(any.plan, journal.read()));
             any.endsReady();
         });
     }
 
-    /** The process dies while the journal writes: from then on nothing reaches the world, and only the entries before are there. */
+    /**
+     * The process dies while the journal writes: from then on nothing reaches the world, and only the entries before
+     * are there.
+     */
     @Test
     void killedAtAnyEventItResumesToTheSameEnd() {
         forSeeds(SEEDS, 0, any -> {
             DyingJournal journal = new DyingJournal(any.random.nextInt(4 * any.infos.size()), any.world);
-            RunHandle run = new Engine(new JumpClock(), any.limits).start(any.plan, Event.Mode.APPLY, journal, entry -> {}, line -> {});
+            RunHandle run = new Engine(new JumpClock(), any.limits)
+                    .start(any.plan, Event.Mode.APPLY, journal, entry -> {}, line -> {});
             run.await();
             RunState known = RunState.replay(any.plan, journal.read());
             any.world.switchOn();
             RunState end = any.endsReady();
             for (int ordinal = 0; ordinal < any.plan.size(); ordinal++) {
                 if (known.status(ordinal).ready()) {
-                    assertEquals(StepStatus.SATISFIED, end.status(ordinal), "what the journal says is done needs no second act");
+                    assertEquals(
+                            StepStatus.SATISFIED,
+                            end.status(ordinal),
+                            "what the journal says is done needs no second act");
                 }
             }
         });
@@ -147,7 +165,8 @@ class RandomRunsOnThreadsTest {
             left -= entries.size();
             if (left <= 0) {
                 world.cutPower();
-                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "played")).asException();
+                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "played"))
+                        .asException();
             }
         }
 

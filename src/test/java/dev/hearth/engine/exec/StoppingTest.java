@@ -37,7 +37,8 @@ class StoppingTest {
     private final List<Entry> heard = new CopyOnWriteArrayList<>();
 
     private RunHandle start(Plan plan, Journal kept, Duration grace) {
-        return new Engine(new JumpClock(), new Limits(4, grace)).start(plan, Event.Mode.APPLY, kept, this::hear, line -> {});
+        return new Engine(new JumpClock(), new Limits(4, grace))
+                .start(plan, Event.Mode.APPLY, kept, this::hear, line -> {});
     }
 
     private void hear(Entry entry) {
@@ -60,29 +61,42 @@ class StoppingTest {
 
     @Test
     void finishingStepsFinishAndNothingNewStarts() throws Exception {
-        RunHandle run = start(TestStep.plan(waiting(context -> {
-            letGo.await();
-            done.set(true);
-        }), TestStep.ready("b", "a"), TestStep.ready("c", "b")), journal, Duration.ofMinutes(1));
+        RunHandle run = start(
+                TestStep.plan(
+                        waiting(context -> {
+                            letGo.await();
+                            done.set(true);
+                        }),
+                        TestStep.ready("b", "a"),
+                        TestStep.ready("c", "b")),
+                journal,
+                Duration.ofMinutes(1));
         acting.await();
         run.cancel(Event.Cancel.FINISH_STEPS);
         cancelHeard.await();
         letGo.countDown();
         assertEquals(Event.Outcome.CANCELLED, run.await());
-        assertEquals(List.of(StepStatus.DONE, StepStatus.CANCELLED, StepStatus.CANCELLED), List.of(status(run, "a"), status(run, "b"), status(run, "c")));
+        assertEquals(
+                List.of(StepStatus.DONE, StepStatus.CANCELLED, StepStatus.CANCELLED),
+                List.of(status(run, "a"), status(run, "b"), status(run, "c")));
         assertEquals(run.state(), RunState.replay(run.state().plan(), journal.read()));
     }
 
     @Test
     void stoppingNowInterruptsTheAct() throws Exception {
         AtomicBoolean tidied = new AtomicBoolean();
-        RunHandle run = start(TestStep.plan(waiting(context -> {
-            try {
-                letGo.await();
-            } finally {
-                tidied.set(true);
-            }
-        }), TestStep.ready("b", "a")), journal, Duration.ofMinutes(1));
+        RunHandle run = start(
+                TestStep.plan(
+                        waiting(context -> {
+                            try {
+                                letGo.await();
+                            } finally {
+                                tidied.set(true);
+                            }
+                        }),
+                        TestStep.ready("b", "a")),
+                journal,
+                Duration.ofMinutes(1));
         acting.await();
         run.cancel(Event.Cancel.FINISH_STEPS);
         run.cancel(Event.Cancel.NOW);
@@ -107,14 +121,18 @@ class StoppingTest {
                 context -> {})) {
             CountDownLatch entered = new CountDownLatch(1);
             AtomicInteger looks = new AtomicInteger();
-            RunHandle run = start(TestStep.plan(TestStep.of("a", context -> Probe.needed("look " + looks.incrementAndGet()), context -> {
-                entered.countDown();
-                try {
-                    letGo.await();
-                } catch (InterruptedException e) {
-                    reaction.on(context);
-                }
-            })), new MemoryJournal(), Duration.ofMinutes(1));
+            RunHandle run = start(
+                    TestStep.plan(
+                            TestStep.of("a", context -> Probe.needed("look " + looks.incrementAndGet()), context -> {
+                                entered.countDown();
+                                try {
+                                    letGo.await();
+                                } catch (InterruptedException e) {
+                                    reaction.on(context);
+                                }
+                            })),
+                    new MemoryJournal(),
+                    Duration.ofMinutes(1));
             entered.await();
             run.cancel(Event.Cancel.NOW);
             assertEquals(Event.Outcome.CANCELLED, run.await());
@@ -126,23 +144,33 @@ class StoppingTest {
     @Test
     void aStepThatDoesNotStopIsReportedAndNotHeardAnyMore() throws Exception {
         CountDownLatch over = new CountDownLatch(1);
-        RunHandle run = start(TestStep.plan(waiting(context -> {
-            boolean free = false;
-            while (!free) {
-                try {
-                    letGo.await();
-                    free = true;
-                } catch (InterruptedException e) {
-                    // Deaf on purpose.
-                }
-            }
-            context.progress(1, "late");
-            over.countDown();
-        })), journal, Duration.ofMillis(30));
+        RunHandle run = start(
+                TestStep.plan(waiting(context -> {
+                    boolean free = false;
+                    while (!free) {
+                        try {
+                            letGo.await();
+                            free = true;
+                        } catch (InterruptedException e) {
+                            // Deaf on purpose.
+                        }
+                    }
+                    context.progress(1, "late");
+                    over.countDown();
+                })),
+                journal,
+                Duration.ofMillis(30));
         acting.await();
         run.cancel(Event.Cancel.NOW);
         assertEquals(Event.Outcome.FAILED, run.await());
-        assertEquals(ProblemCode.STEP_STUCK, run.state().step(StepId.of("a")).orElseThrow().problem().orElseThrow().code());
+        assertEquals(
+                ProblemCode.STEP_STUCK,
+                run.state()
+                        .step(StepId.of("a"))
+                        .orElseThrow()
+                        .problem()
+                        .orElseThrow()
+                        .code());
         int said = heard.size();
         letGo.countDown();
         over.await();
@@ -151,11 +179,21 @@ class StoppingTest {
 
     @Test
     void anInterruptThatNobodyAskedForIsAFault() throws Exception {
-        RunHandle run = start(TestStep.plan(waiting(context -> {
-            throw new InterruptedException("of its own");
-        })), journal, Duration.ofMinutes(1));
+        RunHandle run = start(
+                TestStep.plan(waiting(context -> {
+                    throw new InterruptedException("of its own");
+                })),
+                journal,
+                Duration.ofMinutes(1));
         assertEquals(Event.Outcome.FAILED, run.await());
-        assertEquals(ProblemCode.UNEXPECTED, run.state().step(StepId.of("a")).orElseThrow().problem().orElseThrow().code());
+        assertEquals(
+                ProblemCode.UNEXPECTED,
+                run.state()
+                        .step(StepId.of("a"))
+                        .orElseThrow()
+                        .problem()
+                        .orElseThrow()
+                        .code());
     }
 
     /** A full disk, at each entry in turn. */
@@ -165,12 +203,23 @@ class StoppingTest {
             AtomicInteger acts = new AtomicInteger();
             heard.clear();
             FullAfter full = new FullAfter(fails - 1);
-            RunHandle run = start(TestStep.plan(counting("a", acts), counting("b", acts, "a"), counting("c", acts, "b")), full, Duration.ofMinutes(1));
+            RunHandle run = start(
+                    TestStep.plan(counting("a", acts), counting("b", acts, "a"), counting("c", acts, "b")),
+                    full,
+                    Duration.ofMinutes(1));
             assertEquals(Event.Outcome.FAILED, run.await());
-            assertEquals(ProblemCode.JOURNAL_UNWRITABLE, run.state().problem().orElseThrow().code());
-            long recorded = full.kept.stream().filter(entry -> entry.event() instanceof Event.StepActing).count();
+            assertEquals(
+                    ProblemCode.JOURNAL_UNWRITABLE,
+                    run.state().problem().orElseThrow().code());
+            long recorded = full.kept.stream()
+                    .filter(entry -> entry.event() instanceof Event.StepActing)
+                    .count();
             assertEquals(recorded, acts.get(), "every act was recorded before it began; failing at " + fails);
-            assertEquals(1, heard.stream().filter(entry -> entry.event() instanceof Event.RunProblem).count());
+            assertEquals(
+                    1,
+                    heard.stream()
+                            .filter(entry -> entry.event() instanceof Event.RunProblem)
+                            .count());
             assertTrue(heard.getLast().event() instanceof Event.RunEnded);
             assertEquals(run.state(), RunState.replay(run.state().plan(), heard));
         }
@@ -178,24 +227,30 @@ class StoppingTest {
 
     @Test
     void anEndThatCannotBeRecordedIsToldAllTheSame() throws Exception {
-        RunHandle run = start(TestStep.plan(counting("a", new AtomicInteger())), new FullAfter(3), Duration.ofMinutes(1));
+        RunHandle run =
+                start(TestStep.plan(counting("a", new AtomicInteger())), new FullAfter(3), Duration.ofMinutes(1));
         assertEquals(Event.Outcome.READY, run.await());
-        assertEquals(ProblemCode.JOURNAL_UNWRITABLE, run.state().problem().orElseThrow().code());
+        assertEquals(
+                ProblemCode.JOURNAL_UNWRITABLE,
+                run.state().problem().orElseThrow().code());
     }
 
     @Test
     void aJournalThatThrowsStopsTheRunToo() throws Exception {
-        RunHandle run = start(TestStep.plan(TestStep.acting("a")), new Journal() {
-            @Override
-            public void append(List<Entry> entries) {
-                throw new OutOfMemoryError("played");
-            }
+        RunHandle run = start(
+                TestStep.plan(TestStep.acting("a")),
+                new Journal() {
+                    @Override
+                    public void append(List<Entry> entries) {
+                        throw new OutOfMemoryError("played");
+                    }
 
-            @Override
-            public List<Entry> read() {
-                return List.of();
-            }
-        }, Duration.ofMinutes(1));
+                    @Override
+                    public List<Entry> read() {
+                        return List.of();
+                    }
+                },
+                Duration.ofMinutes(1));
         assertEquals(Event.Outcome.FAILED, run.await());
         assertEquals(ProblemCode.UNEXPECTED, run.state().problem().orElseThrow().code());
         assertEquals(StepStatus.CANCELLED, status(run, "a"));
@@ -203,10 +258,11 @@ class StoppingTest {
 
     private static TestStep counting(String id, AtomicInteger acts, String... after) {
         AtomicBoolean made = new AtomicBoolean();
-        return new TestStep(TestStep.info(id, after), context -> made.get() ? Probe.satisfied("x") : Probe.needed("x"), context -> {
-            acts.incrementAndGet();
-            made.set(true);
-        });
+        return new TestStep(
+                TestStep.info(id, after), context -> made.get() ? Probe.satisfied("x") : Probe.needed("x"), context -> {
+                    acts.incrementAndGet();
+                    made.set(true);
+                });
     }
 
     /** Has room for so many entries. */
@@ -221,7 +277,9 @@ class StoppingTest {
         @Override
         public void append(List<Entry> entries) throws ProblemException {
             if (kept.size() + entries.size() > room) {
-                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "played")).detail("No space left on device").asException();
+                throw Problem.blocking(ProblemCode.JOURNAL_UNWRITABLE, Map.of("path", "played"))
+                        .detail("No space left on device")
+                        .asException();
             }
             kept.addAll(entries);
         }

@@ -14,13 +14,17 @@ class LearnedPlanTest {
     @Test
     void whatWasMeasuredTakesThePlaceOfWhatIsUsual() {
         StepId slow = plan.info(plan.size() - 1).id();
-        Plan learned = plan.learned(id -> Optional.of(took(Duration.ofMinutes(30))).filter(any -> id.equals(slow)));
+        Plan learned =
+                plan.learned(id -> Optional.of(took(Duration.ofMinutes(30))).filter(any -> id.equals(slow)));
         assertEquals(Duration.ofMinutes(30), learned.info(plan.size() - 1).usually());
         assertEquals(Optional.of(took(Duration.ofMinutes(30))), learned.past(plan.size() - 1));
         assertEquals(plan.info(0), learned.info(0));
         assertEquals(Optional.empty(), learned.past(0));
         assertEquals(plan.fingerprint(), learned.fingerprint(), "it is the same plan");
-        assertEquals(plan.info(plan.size() - 1).patience().limit(), learned.info(plan.size() - 1).patience().limit(), "patience is not what was measured");
+        assertEquals(
+                plan.info(plan.size() - 1).patience().limit(),
+                learned.info(plan.size() - 1).patience().limit(),
+                "patience is not what was measured");
     }
 
     @Test

@@ -22,7 +22,10 @@ class BegunTest {
         assertEquals(Optional.empty(), since());
         assertEquals(Optional.empty(), since(STARTED, LOOKED, ended(Event.Outcome.FAILED)), "nothing was changed");
         assertEquals(Optional.of(at(0)), since(STARTED, LOOKED, ACTED));
-        assertEquals(Optional.of(at(0)), since(STARTED, ACTED, ended(Event.Outcome.CANCELLED), STARTED, LOOKED, ended(Event.Outcome.FAILED)), "what a run changed is there after one that got nowhere");
+        assertEquals(
+                Optional.of(at(0)),
+                since(STARTED, ACTED, ended(Event.Outcome.CANCELLED), STARTED, LOOKED, ended(Event.Outcome.FAILED)),
+                "what a run changed is there after one that got nowhere");
         assertEquals(Optional.of(at(2)), since(STARTED, ACTED, STARTED, ACTED));
         assertEquals(Optional.empty(), since(STARTED, ACTED, STARTED, LOOKED, ended(Event.Outcome.READY)));
     }
@@ -30,7 +33,15 @@ class BegunTest {
     @Test
     void whatWasRightIsKnownUntilARunEndsReady() {
         StepId node = StepId.of("node1/connect");
-        assertEquals(Map.of(node, "ssh b"), Begun.right(entries(STARTED, new Event.StepSatisfied(node, "ssh a"), ended(Event.Outcome.READY), STARTED, new Event.StepDone(node, "ssh b", Duration.ZERO), ACTED)));
+        assertEquals(
+                Map.of(node, "ssh b"),
+                Begun.right(entries(
+                        STARTED,
+                        new Event.StepSatisfied(node, "ssh a"),
+                        ended(Event.Outcome.READY),
+                        STARTED,
+                        new Event.StepDone(node, "ssh b", Duration.ZERO),
+                        ACTED)));
         assertEquals(Map.of(), Begun.right(entries(STARTED, LOOKED, ended(Event.Outcome.READY))));
     }
 

@@ -41,9 +41,19 @@ class PastRunsTest {
 
     @Test
     void whatANodeNeverDidTakesAsLongAsOnTheOthers() {
-        PastRuns past = PastRuns.of(List.of(started(), done("node2/join-server", 20), done("node3/join-server", 30), started(), done("node3/join-server", 40)));
-        assertEquals(Optional.of(new Past(Duration.ofSeconds(20), Duration.ofSeconds(30), Duration.ofSeconds(40), 2)), past.before(StepId.of("node4/join-server")));
-        assertEquals(Optional.of(took(20, 20, 20)), past.before(StepId.of("node2/join-server")), "its own time counts first");
+        PastRuns past = PastRuns.of(List.of(
+                started(),
+                done("node2/join-server", 20),
+                done("node3/join-server", 30),
+                started(),
+                done("node3/join-server", 40)));
+        assertEquals(
+                Optional.of(new Past(Duration.ofSeconds(20), Duration.ofSeconds(30), Duration.ofSeconds(40), 2)),
+                past.before(StepId.of("node4/join-server")));
+        assertEquals(
+                Optional.of(took(20, 20, 20)),
+                past.before(StepId.of("node2/join-server")),
+                "its own time counts first");
         assertEquals(Optional.empty(), past.before(StepId.of("node4/join-agent")));
     }
 

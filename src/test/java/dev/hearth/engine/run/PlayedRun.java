@@ -20,11 +20,12 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A run without threads: obeys the scheduler, lets a running step chosen by chance take its next turn in a played world, and
- * checks the laws at each event.
+ * A run without threads: obeys the scheduler, lets a running step chosen by chance take its next turn in a played
+ * world, and checks the laws at each event.
  */
 final class PlayedRun {
-    static final Problem FAULT = Problem.blocking(ProblemCode.COMMAND_FAILED, Map.of("host", "h", "command", "c", "code", "1"));
+    static final Problem FAULT =
+            Problem.blocking(ProblemCode.COMMAND_FAILED, Map.of("host", "h", "command", "c", "code", "1"));
 
     /** What outlives a run. */
     static final class World {
@@ -62,7 +63,10 @@ final class PlayedRun {
      * @param killAt the number of the event after which all is lost but the world and the entries; -1 for never
      */
     PlayedRun play(int cancelAt, Event.Cancel how, int killAt) {
-        say(new Event.RunStarted(plan.fingerprint(), mode, plan.steps().stream().map(step -> step.info().id()).toList()));
+        say(new Event.RunStarted(
+                plan.fingerprint(),
+                mode,
+                plan.steps().stream().map(step -> step.info().id()).toList()));
         while (state.outcome().isEmpty()) {
             if (killAt >= 0 && entries.size() >= killAt) {
                 return this;
@@ -101,7 +105,11 @@ final class PlayedRun {
         assertTrue(state.cancel().isEmpty(), "nothing starts after a cancel");
         for (int earlier : plan.before(ordinal)) {
             StepStatus status = state.status(earlier);
-            assertTrue(status.ready() || !plan.needs(ordinal, earlier) && status.terminal() || mode == Event.Mode.DRY_RUN && status == StepStatus.NEEDED, id(ordinal) + " started while " + id(earlier) + " is " + status);
+            assertTrue(
+                    status.ready()
+                            || !plan.needs(ordinal, earlier) && status.terminal()
+                            || mode == Event.Mode.DRY_RUN && status == StepStatus.NEEDED,
+                    id(ordinal) + " started while " + id(earlier) + " is " + status);
         }
         Set<Lock> held = new HashSet<>();
         for (int running : state.running()) {
@@ -129,7 +137,8 @@ final class PlayedRun {
                 } else {
                     world.acts[ordinal]++;
                     world.done.set(ordinal);
-                    say(new Event.StepVerifying(id(ordinal), 1, "world", "not yet", Duration.ofSeconds(random.nextInt(100))));
+                    say(new Event.StepVerifying(
+                            id(ordinal), 1, "world", "not yet", Duration.ofSeconds(random.nextInt(100))));
                 }
             }
             case VERIFYING -> say(new Event.StepDone(id(ordinal), "there", Duration.ofSeconds(1)));
@@ -154,7 +163,9 @@ final class PlayedRun {
         Entry entry = new Entry(entries.size() + 1, now, event);
         entries.add(entry);
         state = state.on(entry);
-        assertTrue(state.progress() >= progress && state.progress() <= 1, "progress went from " + progress + " to " + state.progress());
+        assertTrue(
+                state.progress() >= progress && state.progress() <= 1,
+                "progress went from " + progress + " to " + state.progress());
         progress = state.progress();
     }
 

@@ -27,8 +27,11 @@ class RandomRunsTest {
     }
 
     private static Plan plan(Random random, int size) {
-        return Plan.of(RandomPlans.infos(random, size).stream()
-                .map(info -> new TestStep(info, context -> Probe.satisfied("never asked"), context -> {})).toList(), random.nextBoolean());
+        return Plan.of(
+                RandomPlans.infos(random, size).stream()
+                        .map(info -> new TestStep(info, context -> Probe.satisfied("never asked"), context -> {}))
+                        .toList(),
+                random.nextBoolean());
     }
 
     private static PlayedRun.World world(Random random, Plan plan, int failingOutOf) {
@@ -72,18 +75,24 @@ class RandomRunsTest {
             StepState step = state.step(ordinal);
             for (int earlier : plan.before(ordinal)) {
                 boolean fails = withFailedAncestor.get(earlier) || state.status(earlier) == StepStatus.FAILED;
-                withFailedAncestor.set(ordinal, withFailedAncestor.get(ordinal) || plan.needs(ordinal, earlier) && fails);
+                withFailedAncestor.set(
+                        ordinal, withFailedAncestor.get(ordinal) || plan.needs(ordinal, earlier) && fails);
             }
             boolean fails = run.world.failing.get(ordinal) && !doneBefore.get(ordinal);
-            StepStatus expected = withFailedAncestor.get(ordinal) ? StepStatus.SKIPPED
+            StepStatus expected = withFailedAncestor.get(ordinal)
+                    ? StepStatus.SKIPPED
                     : fails ? StepStatus.FAILED : doneBefore.get(ordinal) ? StepStatus.SATISFIED : StepStatus.DONE;
             assertEquals(expected, step.status(), plan.info(ordinal).id().value());
             assertEquals(expected == StepStatus.DONE ? 1 : 0, run.world.acts[ordinal]);
             assertEquals(expected == StepStatus.SKIPPED, step.skippedBy().isPresent());
-            step.skippedBy().ifPresent(root -> assertEquals(StepStatus.FAILED, state.step(root).orElseThrow().status()));
+            step.skippedBy()
+                    .ifPresent(root -> assertEquals(
+                            StepStatus.FAILED, state.step(root).orElseThrow().status()));
         }
         boolean failed = state.count(StepStatus.FAILED) > 0;
-        assertEquals(failed ? Event.Outcome.FAILED : Event.Outcome.READY, state.outcome().orElseThrow());
+        assertEquals(
+                failed ? Event.Outcome.FAILED : Event.Outcome.READY,
+                state.outcome().orElseThrow());
         assertEquals(!failed, state.progress() == 1.0);
         assertEquals(state, RunState.replay(plan, run.entries));
     }
@@ -94,9 +103,12 @@ class RandomRunsTest {
             Plan plan = anyPlan(random);
             PlayedRun.World world = world(random, plan, 0);
             Event.Cancel how = random.nextBoolean() ? Event.Cancel.NOW : Event.Cancel.FINISH_STEPS;
-            PlayedRun first = new PlayedRun(plan, world, random, Event.Mode.APPLY).play(1 + random.nextInt(4 * plan.size()), how, -1);
+            PlayedRun first = new PlayedRun(plan, world, random, Event.Mode.APPLY)
+                    .play(1 + random.nextInt(4 * plan.size()), how, -1);
             boolean cancelled = first.state.count(StepStatus.CANCELLED) > 0;
-            assertEquals(cancelled ? Event.Outcome.CANCELLED : Event.Outcome.READY, first.state.outcome().orElseThrow());
+            assertEquals(
+                    cancelled ? Event.Outcome.CANCELLED : Event.Outcome.READY,
+                    first.state.outcome().orElseThrow());
             resumes(plan, world, random);
         });
     }
@@ -106,7 +118,8 @@ class RandomRunsTest {
         forSeeds(300, random -> {
             Plan plan = anyPlan(random);
             PlayedRun.World world = world(random, plan, 0);
-            PlayedRun first = new PlayedRun(plan, world, random, Event.Mode.APPLY).play(-1, Event.Cancel.NOW, 1 + random.nextInt(4 * plan.size()));
+            PlayedRun first = new PlayedRun(plan, world, random, Event.Mode.APPLY)
+                    .play(-1, Event.Cancel.NOW, 1 + random.nextInt(4 * plan.size()));
             assertEquals(first.state, RunState.replay(plan, first.entries));
             resumes(plan, world, random);
         });
@@ -138,7 +151,8 @@ class RandomRunsTest {
     void everyPrefixOfAJournalIsAState() {
         forSeeds(40, random -> {
             Plan plan = plan(random, 1 + random.nextInt(15));
-            PlayedRun run = new PlayedRun(plan, world(random, plan, 8), random, Event.Mode.APPLY).play(-1, Event.Cancel.NOW, -1);
+            PlayedRun run = new PlayedRun(plan, world(random, plan, 8), random, Event.Mode.APPLY)
+                    .play(-1, Event.Cancel.NOW, -1);
             RunState state = RunState.of(plan);
             for (int length = 0; length < run.entries.size(); length++) {
                 assertEquals(state, RunState.replay(plan, run.entries.subList(0, length)));

@@ -72,23 +72,32 @@ class RunStateTest {
     void whatComesAfterAStepsEndIsIgnored() {
         after(new Event.StepProbing(A), new Event.StepFailed(A, PlayedRun.FAULT));
         StepState failed = a();
-        after(new Event.StepProgress(A, 1, "late"), new Event.StepDone(A, "late", Duration.ZERO), new Event.StepCancelled(A));
+        after(
+                new Event.StepProgress(A, 1, "late"),
+                new Event.StepDone(A, "late", Duration.ZERO),
+                new Event.StepCancelled(A));
         assertEquals(failed, a());
         assertEquals(Optional.of(PlayedRun.FAULT), failed.problem());
     }
 
     @Test
     void stepsThatThePlanDoesNotHaveArePassedOver() {
-        after(new Event.RunStarted("other", Event.Mode.APPLY, List.of(A, StepId.of("gone"))), new Event.StepProbing(StepId.of("gone")));
+        after(
+                new Event.RunStarted("other", Event.Mode.APPLY, List.of(A, StepId.of("gone"))),
+                new Event.StepProbing(StepId.of("gone")));
         assertEquals(2, state.count(StepStatus.WAITING));
         assertEquals(2, state.seq());
     }
 
     @Test
     void aNewRunInTheSameJournalBeginsAnew() {
-        after(new Event.StepProbing(A), new Event.StepFailed(A, PlayedRun.FAULT), new Event.CancelRequested(Event.Cancel.NOW),
+        after(
+                new Event.StepProbing(A),
+                new Event.StepFailed(A, PlayedRun.FAULT),
+                new Event.CancelRequested(Event.Cancel.NOW),
                 new Event.RunEnded(Event.Outcome.FAILED, Duration.ofSeconds(1)));
-        Entry again = new Entry(1, START.plusSeconds(99), new Event.RunStarted(plan.fingerprint(), Event.Mode.DRY_RUN, List.of(A, B)));
+        Entry again = new Entry(
+                1, START.plusSeconds(99), new Event.RunStarted(plan.fingerprint(), Event.Mode.DRY_RUN, List.of(A, B)));
         state = state.on(again);
         assertEquals(RunState.of(plan).on(again), state);
         assertEquals(Optional.empty(), state.outcome());
@@ -98,12 +107,19 @@ class RunStateTest {
 
     @Test
     void aDryRunKnowsWhatActsBefore() {
-        Plan chain = TestStep.plan(TestStep.ready("a"), TestStep.ready("b", "a"), TestStep.ready("c", "b"), TestStep.ready("d"));
-        RunState dry = RunState.replay(chain, List.of(
-                new Entry(1, START, new Event.StepProbing(A)), new Entry(2, START, new Event.StepWouldAct(A, "x", CHANGES, false)),
-                new Entry(3, START, new Event.StepProbing(B)), new Entry(4, START, new Event.StepSatisfied(B, "x"))));
-        assertEquals(Optional.of(A), dry.neededBefore(chain.ordinal(StepId.of("c")).orElseThrow()));
-        assertEquals(Optional.empty(), dry.neededBefore(chain.ordinal(StepId.of("d")).orElseThrow()));
+        Plan chain = TestStep.plan(
+                TestStep.ready("a"), TestStep.ready("b", "a"), TestStep.ready("c", "b"), TestStep.ready("d"));
+        RunState dry = RunState.replay(
+                chain,
+                List.of(
+                        new Entry(1, START, new Event.StepProbing(A)),
+                                new Entry(2, START, new Event.StepWouldAct(A, "x", CHANGES, false)),
+                        new Entry(3, START, new Event.StepProbing(B)),
+                                new Entry(4, START, new Event.StepSatisfied(B, "x"))));
+        assertEquals(
+                Optional.of(A), dry.neededBefore(chain.ordinal(StepId.of("c")).orElseThrow()));
+        assertEquals(
+                Optional.empty(), dry.neededBefore(chain.ordinal(StepId.of("d")).orElseThrow()));
         assertEquals(Optional.empty(), dry.neededBefore(chain.ordinal(A).orElseThrow()));
     }
 

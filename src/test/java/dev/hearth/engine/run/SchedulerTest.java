@@ -22,7 +22,9 @@ class SchedulerTest {
     private static final Lock JOIN = Lock.CLUSTER_MEMBERSHIP;
 
     private static TestStep step(String id, int seconds, String... after) {
-        return TestStep.ready(id, after).patient(new Patience("x", Duration.ofSeconds(1), Duration.ofSeconds(seconds), Duration.ofSeconds(60), 1));
+        return TestStep.ready(id, after)
+                .patient(new Patience(
+                        "x", Duration.ofSeconds(1), Duration.ofSeconds(seconds), Duration.ofSeconds(60), 1));
     }
 
     private static RunState after(Plan plan, Event... events) {
@@ -34,15 +36,19 @@ class SchedulerTest {
         return state;
     }
 
-    /** Commands in short: {@code +a} starts, {@code -b<a} skips because of a, {@code xb} cancels, {@code !a} interrupts. */
+    /**
+     * Commands in short: {@code +a} starts, {@code -b<a} skips because of a, {@code xb} cancels, {@code !a} interrupts.
+     */
     private static String wants(RunState state, int maxSteps) {
-        return Scheduler.next(state, new Limits(maxSteps, Duration.ZERO)).stream().map(command -> switch (command) {
-            case Command.Start c -> "+" + id(state, c.ordinal());
-            case Command.Skip c -> "-" + id(state, c.ordinal()) + "<" + c.by();
-            case Command.CancelWaiting c -> "x" + id(state, c.ordinal());
-            case Command.Interrupt c -> "!" + id(state, c.ordinal());
-            case Command.End c -> c.outcome().name();
-        }).collect(Collectors.joining(" "));
+        return Scheduler.next(state, new Limits(maxSteps, Duration.ZERO)).stream()
+                .map(command -> switch (command) {
+                    case Command.Start c -> "+" + id(state, c.ordinal());
+                    case Command.Skip c -> "-" + id(state, c.ordinal()) + "<" + c.by();
+                    case Command.CancelWaiting c -> "x" + id(state, c.ordinal());
+                    case Command.Interrupt c -> "!" + id(state, c.ordinal());
+                    case Command.End c -> c.outcome().name();
+                })
+                .collect(Collectors.joining(" "));
     }
 
     private static String id(RunState state, int ordinal) {
@@ -81,16 +87,37 @@ class SchedulerTest {
 
     @Test
     void oneStepAtATimeHoldsALock() {
-        Plan plan = TestStep.plan(step("join2", 9).locking(JOIN), step("join3", 8).locking(JOIN, Lock.node("n3")), step("look3", 7).locking(Lock.node("n3")), step("free", 1));
+        Plan plan = TestStep.plan(
+                step("join2", 9).locking(JOIN),
+                step("join3", 8).locking(JOIN, Lock.node("n3")),
+                step("look3", 7).locking(Lock.node("n3")),
+                step("free", 1));
         assertEquals("+join2 +look3 +free", wants(after(plan), 8));
         assertEquals("", wants(after(plan, probing("join2"), probing("look3"), probing("free")), 8));
-        assertEquals("", wants(after(plan, probing("join2"), probing("look3"), probing("free"), satisfied("join2")), 8));
-        assertEquals("+join3", wants(after(plan, probing("join2"), probing("look3"), probing("free"), satisfied("join2"), satisfied("look3")), 8));
+        assertEquals(
+                "", wants(after(plan, probing("join2"), probing("look3"), probing("free"), satisfied("join2")), 8));
+        assertEquals(
+                "+join3",
+                wants(
+                        after(
+                                plan,
+                                probing("join2"),
+                                probing("look3"),
+                                probing("free"),
+                                satisfied("join2"),
+                                satisfied("look3")),
+                        8));
     }
 
     @Test
     void whatWaitsForAFailureIsSkippedWithItsRoot() {
-        Plan plan = TestStep.plan(step("a", 1), step("b", 1, "a"), step("c", 1, "b"), step("d", 1), step("e", 1, "c", "d"), step("f", 1, "d"));
+        Plan plan = TestStep.plan(
+                step("a", 1),
+                step("b", 1, "a"),
+                step("c", 1, "b"),
+                step("d", 1),
+                step("e", 1, "c", "d"),
+                step("f", 1, "d"));
         assertEquals("-b<a -c<a -e<a +d", wants(after(plan, probing("a"), failed("a")), 8));
         assertEquals("-b<a -c<a -e<a", wants(after(plan, probing("a"), probing("d"), failed("a")), 8));
     }
@@ -103,10 +130,21 @@ class SchedulerTest {
 
     @Test
     void guidanceHoldsOnlyWhenThePlanSaysSo() {
-        StepInfo guided = new StepInfo(StepId.of("b"), "test", null, List.of(Edge.guidance(StepId.of("a"), "x")), Set.of(), TestStep.patience());
-        List<TestStep> steps = List.of(step("a", 5), new TestStep(guided, context -> {
-            throw new AssertionError("never asked");
-        }, context -> {}));
+        StepInfo guided = new StepInfo(
+                StepId.of("b"),
+                "test",
+                null,
+                List.of(Edge.guidance(StepId.of("a"), "x")),
+                Set.of(),
+                TestStep.patience());
+        List<TestStep> steps = List.of(
+                step("a", 5),
+                new TestStep(
+                        guided,
+                        context -> {
+                            throw new AssertionError("never asked");
+                        },
+                        context -> {}));
         assertEquals("+a", wants(after(Plan.of(steps, true)), 8));
         assertEquals("+a +b", wants(after(Plan.of(steps, false)), 8));
         assertEquals("-b<a", wants(after(Plan.of(steps, true), probing("a"), failed("a")), 8));
@@ -118,7 +156,9 @@ class SchedulerTest {
         Plan plan = TestStep.plan(step("a", 1), step("b", 1), step("c", 1, "a"));
         assertEquals("xb xc", wants(after(plan, probing("a"), cancel(Event.Cancel.FINISH_STEPS)), 8));
         assertEquals("xb xc !a", wants(after(plan, probing("a"), cancel(Event.Cancel.NOW)), 8));
-        assertEquals("xb xc !a", wants(after(plan, probing("a"), cancel(Event.Cancel.NOW), cancel(Event.Cancel.FINISH_STEPS)), 8));
+        assertEquals(
+                "xb xc !a",
+                wants(after(plan, probing("a"), cancel(Event.Cancel.NOW), cancel(Event.Cancel.FINISH_STEPS)), 8));
         assertEquals("-c<a xb", wants(after(plan, probing("a"), failed("a"), cancel(Event.Cancel.NOW)), 8));
     }
 
@@ -126,7 +166,17 @@ class SchedulerTest {
     void aProblemOutsideOfStepsStopsLikeACancel() {
         Plan plan = TestStep.plan(step("a", 1), step("b", 1));
         assertEquals("xb", wants(after(plan, probing("a"), new Event.RunProblem(PlayedRun.FAULT)), 8));
-        assertEquals("FAILED", wants(after(plan, probing("a"), probing("b"), new Event.RunProblem(PlayedRun.FAULT), satisfied("a"), satisfied("b")), 8));
+        assertEquals(
+                "FAILED",
+                wants(
+                        after(
+                                plan,
+                                probing("a"),
+                                probing("b"),
+                                new Event.RunProblem(PlayedRun.FAULT),
+                                satisfied("a"),
+                                satisfied("b")),
+                        8));
     }
 
     @Test
@@ -134,7 +184,8 @@ class SchedulerTest {
         Plan plan = TestStep.plan(step("a", 1), step("b", 1));
         assertEquals("READY", wants(after(plan, probing("a"), satisfied("a"), probing("b"), satisfied("b")), 8));
         assertEquals("FAILED", wants(after(plan, probing("a"), satisfied("a"), probing("b"), failed("b")), 8));
-        Stream<Event> cancelled = Stream.of(probing("a"), satisfied("a"), cancel(Event.Cancel.NOW), new Event.StepCancelled(StepId.of("b")));
+        Stream<Event> cancelled = Stream.of(
+                probing("a"), satisfied("a"), cancel(Event.Cancel.NOW), new Event.StepCancelled(StepId.of("b")));
         assertEquals("CANCELLED", wants(after(plan, cancelled.toArray(Event[]::new)), 8));
         assertEquals("READY", wants(after(TestStep.plan()), 8));
         assertEquals("", wants(after(TestStep.plan(), new Event.RunEnded(Event.Outcome.READY, Duration.ZERO)), 8));

@@ -14,19 +14,22 @@ class BootLineTest {
     private static final List<String> WORDS = List.of("cgroup_memory=1", "cgroup_enable=memory");
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', ignoreLeadingAndTrailingWhitespace = false, value = {
-        "console=tty1 rootwait~|console=tty1 rootwait cgroup_memory=1 cgroup_enable=memory~",
-        "console=tty1 rootwait|console=tty1 rootwait cgroup_memory=1 cgroup_enable=memory",
-        "console=tty1  rootwait   ~|console=tty1  rootwait cgroup_memory=1 cgroup_enable=memory~",
-        "console=tty1 cgroup_memory=1 rootwait~|console=tty1 cgroup_memory=1 rootwait cgroup_enable=memory~",
-        "cgroup_enable=memory a~|cgroup_enable=memory a cgroup_memory=1~",
-        "a cgroup_memory=0~|a cgroup_memory=0 cgroup_memory=1 cgroup_enable=memory~",
-        "a cgroup_enable=cpuset~|a cgroup_enable=cpuset cgroup_memory=1 cgroup_enable=memory~",
-        "dyndbg=\"file x +p; cgroup_memory=1 cgroup_enable=memory\" a~|dyndbg=\"file x +p; cgroup_memory=1 cgroup_enable=memory\" a cgroup_memory=1 cgroup_enable=memory~",
-        "a -- single~|a cgroup_memory=1 cgroup_enable=memory -- single~",
-        "a~cgroup_memory=1 cgroup_enable=memory~|a cgroup_memory=1 cgroup_enable=memory~cgroup_memory=1 cgroup_enable=memory~",
-        "a~~|a cgroup_memory=1 cgroup_enable=memory~~"
-    })
+    @CsvSource(
+            delimiter = '|',
+            ignoreLeadingAndTrailingWhitespace = false,
+            value = {
+                "console=tty1 rootwait~|console=tty1 rootwait cgroup_memory=1 cgroup_enable=memory~",
+                "console=tty1 rootwait|console=tty1 rootwait cgroup_memory=1 cgroup_enable=memory",
+                "console=tty1  rootwait   ~|console=tty1  rootwait cgroup_memory=1 cgroup_enable=memory~",
+                "console=tty1 cgroup_memory=1 rootwait~|console=tty1 cgroup_memory=1 rootwait cgroup_enable=memory~",
+                "cgroup_enable=memory a~|cgroup_enable=memory a cgroup_memory=1~",
+                "a cgroup_memory=0~|a cgroup_memory=0 cgroup_memory=1 cgroup_enable=memory~",
+                "a cgroup_enable=cpuset~|a cgroup_enable=cpuset cgroup_memory=1 cgroup_enable=memory~",
+                "dyndbg=\"file x +p; cgroup_memory=1 cgroup_enable=memory\" a~|dyndbg=\"file x +p; cgroup_memory=1 cgroup_enable=memory\" a cgroup_memory=1 cgroup_enable=memory~",
+                "a -- single~|a cgroup_memory=1 cgroup_enable=memory -- single~",
+                "a~cgroup_memory=1 cgroup_enable=memory~|a cgroup_memory=1 cgroup_enable=memory~cgroup_memory=1 cgroup_enable=memory~",
+                "a~~|a cgroup_memory=1 cgroup_enable=memory~~"
+            })
     void onlyWhatIsMissingIsAddedToTheOneLine(String before, String after) {
         BootLine line = new BootLine(before.replace('~', '\n'));
         assertEquals(after.replace('~', '\n'), line.with(line.missing(WORDS)));

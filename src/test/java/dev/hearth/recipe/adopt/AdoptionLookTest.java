@@ -66,10 +66,15 @@ class AdoptionLookTest {
     void theClusterBecomesAPlanThatBuildsNothing() throws Exception {
         Adoption found = look();
         assertEquals(List.of(), found.open());
-        ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(found.draft()).spec());
-        assertEquals(List.of("node1", "node2", "worker"), spec.nodes().stream().map(NodeSpec::name).toList(), "servers first");
+        ClusterSpec spec =
+                Objects.requireNonNull(ClusterDrafts.check(found.draft()).spec());
+        assertEquals(
+                List.of("node1", "node2", "worker"),
+                spec.nodes().stream().map(NodeSpec::name).toList(),
+                "servers first");
         assertTrue(spec.nodes().stream().allMatch(NodeSpec::adopted));
-        assertEquals(List.of("worker"), spec.agents().stream().map(NodeSpec::name).toList());
+        assertEquals(
+                List.of("worker"), spec.agents().stream().map(NodeSpec::name).toList());
         assertEquals("192.168.5.200", spec.addresses().vip().toString());
         assertEquals("192.168.5.1", String.valueOf(spec.addresses().lan().gateway()));
         assertEquals(null, spec.platform());
@@ -86,12 +91,23 @@ class AdoptionLookTest {
         assertTrue(look().own());
         mark = "old.config=flat\n";
         assertFalse(look().own());
-        assertEquals(List.of(ProblemCode.ADOPT_OTHER_NAME), look().open().stream().map(Problem::code).toList());
+        assertEquals(
+                List.of(ProblemCode.ADOPT_OTHER_NAME),
+                look().open().stream().map(Problem::code).toList());
     }
 
     private static LiveObject hearths(LiveObject node) {
-        return new LiveObject(node.ref(), Map.of("metadata", Map.of("name", node.ref().name(), "annotations", Map.of("k3s.io/node-args",
-                "[\"server\",\"--etcd-arg\",\"heartbeat-interval=100\",\"--etcd-arg\",\"election-timeout=1000\",\"--tls-san\",\"192.168.5.200\",\"--tls-san\",\"192.168.5.11\"]"))));
+        return new LiveObject(
+                node.ref(),
+                Map.of(
+                        "metadata",
+                        Map.of(
+                                "name",
+                                node.ref().name(),
+                                "annotations",
+                                Map.of(
+                                        "k3s.io/node-args",
+                                        "[\"server\",\"--etcd-arg\",\"heartbeat-interval=100\",\"--etcd-arg\",\"election-timeout=1000\",\"--tls-san\",\"192.168.5.200\",\"--tls-san\",\"192.168.5.11\"]"))));
     }
 
     @Test
@@ -124,8 +140,11 @@ class AdoptionLookTest {
 
     @Test
     void whatKeepsNodesFromJoiningIsNamed() throws Exception {
-        nodes.replaceAll(node -> new NodeStatus(node.name(), Map.of("Ready", "True"), node.internalIps(), "v1.30.1+k3s1", node.labels()));
-        assertEquals(List.of(ProblemCode.ADOPT_NO_ETCD, ProblemCode.ADOPTED_OTHER_VERSION), look().open().stream().map(Problem::code).toList());
+        nodes.replaceAll(node -> new NodeStatus(
+                node.name(), Map.of("Ready", "True"), node.internalIps(), "v1.30.1+k3s1", node.labels()));
+        assertEquals(
+                List.of(ProblemCode.ADOPT_NO_ETCD, ProblemCode.ADOPTED_OTHER_VERSION),
+                look().open().stream().map(Problem::code).toList());
     }
 
     /** Nothing is said of how the others joined: then the server that was asked is the one that kubectl asks. */
@@ -133,26 +152,40 @@ class AdoptionLookTest {
     void withoutASharedAddressTheApiIsAtTheServersOwn() throws Exception {
         withoutKubeVip();
         Adoption found = look();
-        assertEquals(List.of(Problem.info(ProblemCode.ADOPT_NO_VIP, Map.of("node", "node1", "address", "192.168.5.11"))), found.open());
-        ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(found.draft()).spec());
+        assertEquals(
+                List.of(Problem.info(ProblemCode.ADOPT_NO_VIP, Map.of("node", "node1", "address", "192.168.5.11"))),
+                found.open());
+        ClusterSpec spec =
+                Objects.requireNonNull(ClusterDrafts.check(found.draft()).spec());
         assertEquals("node1", spec.apiNode().orElseThrow().name());
-        assertEquals(List.of(), spec.addresses().lan().nodes().values().stream().filter(spec.addresses().pool()::contains).toList());
+        assertEquals(
+                List.of(),
+                spec.addresses().lan().nodes().values().stream()
+                        .filter(spec.addresses().pool()::contains)
+                        .toList());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "k3s.io/node-args | ['agent','--server','https://192.168.5.12:6443'] | 192.168.5.12 | a server's",
-        "k3s.io/node-env | {'K3S_TOKEN':'********','K3S_URL':'https://192.168.5.12:6443'} | 192.168.5.12 | as the installer keeps it",
-        "k3s.io/node-args | ['agent','--server=https://192.168.5.9:6443/'] | 192.168.5.9 | another load balancer's",
-        "k3s.io/node-args | ['agent','--server','https://192.168.5.66:6443'] | 192.168.5.11 | one that answers no more",
-        "k3s.io/node-args | ['agent','--server','https://100.64.0.7:6443'] | 192.168.5.11 | one elsewhere",
-        "k3s.io/node-args | ['agent','--server','https://k3s.lan:6443'] | 192.168.5.11 | a name",
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "k3s.io/node-args | ['agent','--server','https://192.168.5.12:6443'] | 192.168.5.12 | a server's",
+                "k3s.io/node-env | {'K3S_TOKEN':'********','K3S_URL':'https://192.168.5.12:6443'} | 192.168.5.12 | as the installer keeps it",
+                "k3s.io/node-args | ['agent','--server=https://192.168.5.9:6443/'] | 192.168.5.9 | another load balancer's",
+                "k3s.io/node-args | ['agent','--server','https://192.168.5.66:6443'] | 192.168.5.11 | one that answers no more",
+                "k3s.io/node-args | ['agent','--server','https://100.64.0.7:6443'] | 192.168.5.11 | one elsewhere",
+                "k3s.io/node-args | ['agent','--server','https://k3s.lan:6443'] | 192.168.5.11 | a name",
+            })
     void theApiIsWhereNodesJoined(String annotation, String value, String expected, String why) throws Exception {
         withoutKubeVip();
         silent = "192.168.5.66";
-        cluster.put(Documents.manifest(new HashMap<>(Map.of("apiVersion", "v1", "kind", "Node",
-                "metadata", Map.of("name", "worker", "annotations", Map.of(annotation, value.replace('\'', '"')))))));
+        cluster.put(Documents.manifest(new HashMap<>(Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Node",
+                "metadata",
+                Map.of("name", "worker", "annotations", Map.of(annotation, value.replace('\'', '"')))))));
         Adoption found = look();
         assertEquals(expected, found.draft().network().vip(), why);
         assertEquals(expected.equals("192.168.5.9"), found.open().isEmpty(), "what is no server's own is shared");
@@ -183,19 +216,27 @@ class AdoptionLookTest {
     }
 
     private Adoption look() throws ProblemException, InterruptedException {
-        ClusterDraft start = ClusterDraft.empty().withName("home").withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""))
-                .withNodes(List.of(new ClusterDraft.Node("server", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())));
-        RemoteHosts hosts = port(RemoteHosts.class, (name, arguments) -> port(RemoteHost.class, (call, given) -> answer((RemoteCommand) given[0])));
-        ClusterApis apis = port(ClusterApis.class, (name, arguments) -> port(ClusterApi.class, (call, given) -> switch (call) {
-            case "nodes" -> nodes;
-            case "version" -> {
-                if (silent.equals(arguments[0])) {
-                    throw Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", silent)).asException();
-                }
-                yield "v1.36.3+k3s1";
-            }
-            default -> cluster;
-        }));
+        ClusterDraft start = ClusterDraft.empty()
+                .withName("home")
+                .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""))
+                .withNodes(
+                        List.of(new ClusterDraft.Node("server", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())));
+        RemoteHosts hosts = port(
+                RemoteHosts.class,
+                (name, arguments) -> port(RemoteHost.class, (call, given) -> answer((RemoteCommand) given[0])));
+        ClusterApis apis = port(
+                ClusterApis.class,
+                (name, arguments) -> port(ClusterApi.class, (call, given) -> switch (call) {
+                    case "nodes" -> nodes;
+                    case "version" -> {
+                        if (silent.equals(arguments[0])) {
+                            throw Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", silent))
+                                    .asException();
+                        }
+                        yield "v1.36.3+k3s1";
+                    }
+                    default -> cluster;
+                }));
         return AdoptionLook.of(start, ClusterDrafts.door(start), PracticeReleases.ANY.k3s(), hosts, apis);
     }
 
@@ -214,7 +255,11 @@ class AdoptionLookTest {
     }
 
     private void node(String name, String address, boolean server) {
-        nodes.add(new NodeStatus(name, server ? Map.of("Ready", "True", "EtcdIsVoter", "True") : Map.of("Ready", "True"), List.of(address), "v1.36.3+k3s1",
+        nodes.add(new NodeStatus(
+                name,
+                server ? Map.of("Ready", "True", "EtcdIsVoter", "True") : Map.of("Ready", "True"),
+                List.of(address),
+                "v1.36.3+k3s1",
                 server ? Map.of("node-role.kubernetes.io/control-plane", "true") : Map.of()));
         if (server) {
             put("""

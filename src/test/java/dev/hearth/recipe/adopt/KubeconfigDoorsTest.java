@@ -30,7 +30,12 @@ class KubeconfigDoorsTest {
     private Optional<ProblemException> refusal = Optional.empty();
 
     private void node(String name, String address, String role, boolean ready) {
-        nodes.add(new NodeStatus(name, Map.of("Ready", ready ? "True" : "Unknown"), List.of(address), "v1.36.3+k3s1", Map.of("node-role.kubernetes.io/" + role, "true")));
+        nodes.add(new NodeStatus(
+                name,
+                Map.of("Ready", ready ? "True" : "Unknown"),
+                List.of(address),
+                "v1.36.3+k3s1",
+                Map.of("node-role.kubernetes.io/" + role, "true")));
     }
 
     private List<String> in(String server) throws ProblemException, InterruptedException {
@@ -44,8 +49,15 @@ class KubeconfigDoorsTest {
             opened.add((String) arguments[0]);
             return port(ClusterApi.class, (call, given) -> nodes);
         });
-        Network network = port(Network.class, (name, arguments) -> arguments[0].equals("k3s.home.arpa") ? Optional.of(Ipv4.of("192.168.5.200")) : Optional.empty());
-        return new KubeconfigDoors(apis, network).in("home.yaml", Secret.of("kubeconfig")).stream().map(ClusterDraft.Node::host).toList();
+        Network network = port(
+                Network.class,
+                (name, arguments) -> arguments[0].equals("k3s.home.arpa")
+                        ? Optional.of(Ipv4.of("192.168.5.200"))
+                        : Optional.empty());
+        return new KubeconfigDoors(apis, network)
+                .in("home.yaml", Secret.of("kubeconfig")).stream()
+                        .map(ClusterDraft.Node::host)
+                        .toList();
     }
 
     private Problem refused(String server) {
@@ -70,7 +82,17 @@ class KubeconfigDoorsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"https://127.0.0.1:6443", "https://127.9.9.9:6443", "https://192.168.5.11", "https://192.168.5.11:443", "https://unknown.home.arpa:6443", "192.168.5.11:6443", "", "https://a b:6443"})
+    @ValueSource(
+            strings = {
+                "https://127.0.0.1:6443",
+                "https://127.9.9.9:6443",
+                "https://192.168.5.11",
+                "https://192.168.5.11:443",
+                "https://unknown.home.arpa:6443",
+                "192.168.5.11:6443",
+                "",
+                "https://a b:6443"
+            })
     void aFileThatLeadsElsewhereIsNotFollowed(String server) {
         Problem problem = refused(server);
         assertEquals(ProblemCode.ADOPT_KUBECONFIG, problem.code());
@@ -80,13 +102,19 @@ class KubeconfigDoorsTest {
 
     @Test
     void whyAFileCannotBeReadIsSaidWithItsName() {
-        refusal = Optional.of(Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig")).detail("exec in users").asException());
-        assertEquals(Map.of("file", "home.yaml", "found", "exec in users"), refused("").args());
+        refusal = Optional.of(Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig"))
+                .detail("exec in users")
+                .asException());
+        assertEquals(
+                Map.of("file", "home.yaml", "found", "exec in users"),
+                refused("").args());
     }
 
     @Test
     void aClusterWithoutServersIsNone() {
         node("worker", "192.168.5.20", "worker", true);
-        assertEquals(ProblemCode.ADOPT_KUBECONFIG, refused("https://192.168.5.200:6443").code());
+        assertEquals(
+                ProblemCode.ADOPT_KUBECONFIG,
+                refused("https://192.168.5.200:6443").code());
     }
 }

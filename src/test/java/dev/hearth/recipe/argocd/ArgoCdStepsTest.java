@@ -37,8 +37,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class ArgoCdStepsTest {
     private static final String FILE = GitTree.path("traefik", ArgoWorld.TRAEFIK.ref());
-    private static final String SYNCED = "{sync: {status: Synced}, health: {status: Healthy}, resources: [{kind: ConfigMap, name: settings, status: Synced}]}\n";
-    @TempDir Path folder;
+    private static final String SYNCED =
+            "{sync: {status: Synced}, health: {status: Healthy}, resources: [{kind: ConfigMap, name: settings, status: Synced}]}\n";
+
+    @TempDir
+    Path folder;
+
     private ArgoWorld world;
 
     @BeforeEach
@@ -52,7 +56,9 @@ class ArgoCdStepsTest {
     @Test
     void anEmptyRepositoryGetsTheTreeOnce() throws Exception {
         assertInstanceOf(Probe.Satisfied.class, world.run(repository()));
-        assertEquals(List.of(".hearth", "README.md", "apps/manifests/root.yaml", "apps/manifests/traefik.yaml", FILE), List.copyOf(main().keySet()));
+        assertEquals(
+                List.of(".hearth", "README.md", "apps/manifests/root.yaml", "apps/manifests/traefik.yaml", FILE),
+                List.copyOf(main().keySet()));
         assertEquals(ArgoWorld.TRAEFIK.yaml(), main().get(FILE));
         world.done.clear();
         assertInstanceOf(Probe.Satisfied.class, world.run(repository()));
@@ -61,10 +67,17 @@ class ArgoCdStepsTest {
 
     @Test
     void aNamespaceThatTwoComponentsNeedIsItsOwnComponents() throws Exception {
-        Manifest namespace = Documents.manifest(Documents.parse("apiVersion: v1\nkind: Namespace\nmetadata: {name: traefik}\n").getFirst());
+        Manifest namespace =
+                Documents.manifest(Documents.parse("apiVersion: v1\nkind: Namespace\nmetadata: {name: traefik}\n")
+                        .getFirst());
         world.early = List.of(namespace);
         GitTree tree = world.source().tree(world);
-        assertEquals(List.of("traefik"), tree.parts().stream().filter(part -> part.manifests().contains(namespace)).map(GitTree.Part::name).toList());
+        assertEquals(
+                List.of("traefik"),
+                tree.parts().stream()
+                        .filter(part -> part.manifests().contains(namespace))
+                        .map(GitTree.Part::name)
+                        .toList());
     }
 
     @Test
@@ -95,16 +108,30 @@ class ArgoCdStepsTest {
 
     @Test
     void filesOfSomebodyElseAreNeverWrittenOver() throws Exception {
-        Map<String, String> theirs = Map.of("kustomization.yaml", "theirs\n", "apps/manifests/old.yaml", "old\n", "apps/traefik/old.yaml", "old\n");
+        Map<String, String> theirs = Map.of(
+                "kustomization.yaml", "theirs\n", "apps/manifests/old.yaml", "old\n", "apps/traefik/old.yaml", "old\n");
         world.branches.put("main", new TreeMap<>(theirs));
-        Problem asked = assertThrows(ProblemException.class, () -> world.run(repository())).problem();
+        Problem asked = assertThrows(ProblemException.class, () -> world.run(repository()))
+                .problem();
         assertEquals(ProblemCode.GIT_NOT_EMPTY, asked.code());
         assertEquals("hearth/home", asked.args().get("kept"));
         assertEquals(theirs, main());
-        assertEquals(List.of(".hearth", "README.md", "apps/manifests/root.yaml", "apps/manifests/traefik.yaml", FILE, "kustomization.yaml"),
-                List.copyOf(world.branches.get("hearth/home").keySet()), "Argo CD would bring the old ones");
+        assertEquals(
+                List.of(
+                        ".hearth",
+                        "README.md",
+                        "apps/manifests/root.yaml",
+                        "apps/manifests/traefik.yaml",
+                        FILE,
+                        "kustomization.yaml"),
+                List.copyOf(world.branches.get("hearth/home").keySet()),
+                "Argo CD would bring the old ones");
         world.done.clear();
-        assertEquals(ProblemCode.GIT_NOT_EMPTY, assertInstanceOf(Probe.Impossible.class, world.run(repository())).problem().code());
+        assertEquals(
+                ProblemCode.GIT_NOT_EMPTY,
+                assertInstanceOf(Probe.Impossible.class, world.run(repository()))
+                        .problem()
+                        .code());
         assertEquals(List.of(), world.done);
         world.branches.put("main", new TreeMap<>(world.branches.get("hearth/home")));
         assertInstanceOf(Probe.Satisfied.class, world.run(repository()), "merged, it is ours too");
@@ -116,24 +143,33 @@ class ArgoCdStepsTest {
         main().put("apps/manifests/nextcloud.yaml", "home's own\n");
         Map<String, String> before = Map.copyOf(main());
         world.sample = ArgoCd.note(ArgoWorld.TRAEFIK.ref(), Map.of("a", "of cabin"));
-        Problem asked = assertThrows(ProblemException.class, () -> world.run(repository("cabin", "main"))).problem();
+        Problem asked = assertThrows(ProblemException.class, () -> world.run(repository("cabin", "main")))
+                .problem();
         assertEquals(ProblemCode.GIT_NOT_EMPTY, asked.code());
-        assertEquals("home hearth/cabin", asked.args().get("owner") + " " + asked.args().get("kept"));
+        assertEquals(
+                "home hearth/cabin",
+                asked.args().get("owner") + " " + asked.args().get("kept"));
         assertEquals(before, main());
         Map<String, String> own = world.branches.get("hearth/cabin");
         assertEquals(world.sample.yaml(), own.get(FILE));
         assertFalse(own.containsKey("apps/manifests/nextcloud.yaml"), "cabin's Argo CD would bring it");
         assertInstanceOf(Probe.Satisfied.class, world.run(repository("cabin", "hearth/cabin")));
 
-        List<GitUpkeep.Tracked> changed = List.of(new GitUpkeep.Tracked("traefik", ArgoCd.note(ArgoWorld.TRAEFIK.ref(), Map.of("a", "new"))));
-        assertEquals(List.of(GitUpkeep.FileState.KEPT), List.copyOf(new RepositoryUpkeep(world.repository(), "cabin").standing(changed).values()));
+        List<GitUpkeep.Tracked> changed =
+                List.of(new GitUpkeep.Tracked("traefik", ArgoCd.note(ArgoWorld.TRAEFIK.ref(), Map.of("a", "new"))));
+        assertEquals(
+                List.of(GitUpkeep.FileState.KEPT),
+                List.copyOf(new RepositoryUpkeep(world.repository(), "cabin")
+                        .standing(changed)
+                        .values()));
     }
 
     @Test
     void aBranchOfHearthsOwnMayBeAnotherClustersToo() throws Exception {
         assertInstanceOf(Probe.Satisfied.class, world.run(repository("home", "hearth/cabin")));
         world.done.clear();
-        Problem asked = assertInstanceOf(Probe.Impossible.class, world.run(repository("cabin", "hearth/cabin"))).problem();
+        Problem asked = assertInstanceOf(Probe.Impossible.class, world.run(repository("cabin", "hearth/cabin")))
+                .problem();
         assertEquals("GIT_NOT_EMPTY home", asked.code() + " " + asked.args().get("owner"));
         assertEquals(List.of(), world.done);
     }
@@ -161,8 +197,13 @@ class ArgoCdStepsTest {
 
     @Test
     void aRefusedKeyIsToldWithItsPublicHalf() {
-        world.git = java.util.Optional.of(Problem.blocking(ProblemCode.GIT_REFUSED, Map.of("host", "git.home", "url", "u", "credential", "k")));
-        assertEquals("ssh-ed25519 AAAA hearth home", assertThrows(ProblemException.class, () -> repository().probe(world)).problem().detail());
+        world.git = java.util.Optional.of(
+                Problem.blocking(ProblemCode.GIT_REFUSED, Map.of("host", "git.home", "url", "u", "credential", "k")));
+        assertEquals(
+                "ssh-ed25519 AAAA hearth home",
+                assertThrows(ProblemException.class, () -> repository().probe(world))
+                        .problem()
+                        .detail());
     }
 
     @Test
@@ -200,20 +241,30 @@ class ArgoCdStepsTest {
         main().put(FILE, before);
         assertEquals(Map.of(ArgoWorld.TRAEFIK.ref(), GitUpkeep.FileState.BEHIND), upkeep.leaving(left));
         upkeep.remove(left);
-        assertTrue(!main().containsKey(FILE) && !main().get(".hearth").contains(FILE), () -> main().keySet().toString());
+        assertTrue(
+                !main().containsKey(FILE) && !main().get(".hearth").contains(FILE),
+                () -> main().keySet().toString());
         assertEquals(Map.of(ArgoWorld.TRAEFIK.ref(), GitUpkeep.FileState.WRITTEN), upkeep.leaving(left));
     }
 
     @Test
     void applicationsOfAnotherPlaceGoTheRootFirst() throws Exception {
-        GitTree before = new GitTree("https://old.home/home.git", "main", world.source().tree(world).parts());
+        GitTree before = new GitTree(
+                "https://old.home/home.git", "main", world.source().tree(world).parts());
         world.put(before.application(before.parts().getFirst(), true));
         world.put(before.root());
         for (String url : List.of("https://old.home/home.git", ArgoWorld.TARGET.url())) {
             world.objects.put(ArgoCd.repository(url, Map.of()).ref(), new TreeMap<>());
         }
         world.run(new ApplicationsStep(world.info(), world.source()));
-        assertEquals(List.of("delete Application argocd/root", "delete Application argocd/traefik", "delete " + ArgoCd.repository("https://old.home/home.git", Map.of()).ref()), world.done.stream().filter(each -> each.startsWith("delete")).toList());
+        assertEquals(
+                List.of(
+                        "delete Application argocd/root",
+                        "delete Application argocd/traefik",
+                        "delete "
+                                + ArgoCd.repository("https://old.home/home.git", Map.of())
+                                        .ref()),
+                world.done.stream().filter(each -> each.startsWith("delete")).toList());
         assertEquals(ArgoWorld.TARGET.url(), world.text(ArgoCd.application("traefik"), "spec", "source", "repoURL"));
         assertEquals("", world.text(ArgoCd.application("traefik"), "spec", "syncPolicy", "automated", "selfHeal"));
     }
@@ -222,31 +273,52 @@ class ArgoCdStepsTest {
 
     @Test
     void theFirstPasswordIsSavedBeforeItIsRemoved() throws Exception {
-        world.put(SealedSecrets.secret(ArgoCd.INITIAL_PASSWORD, "Opaque", Map.of(), Map.of("password", Secret.of("canary-8802"))));
+        world.put(SealedSecrets.secret(
+                ArgoCd.INITIAL_PASSWORD, "Opaque", Map.of(), Map.of("password", Secret.of("canary-8802"))));
         PasswordFile file = new PasswordFile(folder.resolve("argocd-admin-password"));
         AdminPasswordStep step = new AdminPasswordStep(world.info(), file, ArgoWorld.spec(), world.ports());
         Probe.Satisfied saved = assertInstanceOf(Probe.Satisfied.class, world.run(step));
-        assertEquals(Secret.of("canary-8802"), saved.outputs().find(PlatformKeys.ADMIN_PASSWORD).orElseThrow());
+        assertEquals(
+                Secret.of("canary-8802"),
+                saved.outputs().find(PlatformKeys.ADMIN_PASSWORD).orElseThrow());
         assertFalse(saved.evidence().contains("canary"));
         assertEquals("canary-8802", Files.readString(file.path()));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file.path())));
         assertFalse(world.objects.containsKey(ArgoCd.INITIAL_PASSWORD));
         file.delete();
-        assertTrue(assertInstanceOf(Probe.Satisfied.class, world.run(step)).outputs().find(PlatformKeys.ADMIN_PASSWORD).isEmpty(), "taken over by its owner");
+        assertTrue(
+                assertInstanceOf(Probe.Satisfied.class, world.run(step))
+                        .outputs()
+                        .find(PlatformKeys.ADMIN_PASSWORD)
+                        .isEmpty(),
+                "taken over by its owner");
     }
 
     @Test
     void aPasswordThatCannotBeSavedStaysInTheCluster() throws Exception {
-        world.put(SealedSecrets.secret(ArgoCd.INITIAL_PASSWORD, "Opaque", Map.of(), Map.of("password", Secret.of("canary-8802"))));
-        AdminPasswordStep step = new AdminPasswordStep(world.info(), new PasswordFile(Files.createFile(folder.resolve("file")).resolve("no-folder")), ArgoWorld.spec(), world.ports());
-        assertEquals(ProblemCode.STORE_UNWRITABLE, assertThrows(ProblemException.class, () -> world.run(step)).problem().code());
+        world.put(SealedSecrets.secret(
+                ArgoCd.INITIAL_PASSWORD, "Opaque", Map.of(), Map.of("password", Secret.of("canary-8802"))));
+        AdminPasswordStep step = new AdminPasswordStep(
+                world.info(),
+                new PasswordFile(Files.createFile(folder.resolve("file")).resolve("no-folder")),
+                ArgoWorld.spec(),
+                world.ports());
+        assertEquals(
+                ProblemCode.STORE_UNWRITABLE,
+                assertThrows(ProblemException.class, () -> world.run(step))
+                        .problem()
+                        .code());
         assertTrue(world.objects.containsKey(ArgoCd.INITIAL_PASSWORD));
     }
 
     /** A run that was killed finds Argo CD applied and not begun: looked at then, the password is not there yet. */
     @Test
     void aPasswordIsGoneOnlyWhenArgoCdHasBegun() throws Exception {
-        AdminPasswordStep step = new AdminPasswordStep(world.info(), new PasswordFile(folder.resolve("argocd-admin-password")), ArgoWorld.spec(), world.ports());
+        AdminPasswordStep step = new AdminPasswordStep(
+                world.info(),
+                new PasswordFile(folder.resolve("argocd-admin-password")),
+                ArgoWorld.spec(),
+                world.ports());
         assertInstanceOf(Probe.Satisfied.class, step.probe(world));
         assertEquals(List.of(PlatformIds.ARGO_CD), world.relied);
     }
@@ -259,8 +331,11 @@ class ArgoCdStepsTest {
         world.early = List.of(ArgoCd.note(new ObjectRef("v1", "ConfigMap", "cert-manager", "removed"), Map.of()));
         assertInstanceOf(Probe.Needed.class, world.run(step));
         world.argo("cert-manager", SYNCED);
-        assertEquals("traefik:/ConfigMap:traefik/settings", world.text(ArgoWorld.TRAEFIK.ref(), "metadata", "annotations", "argocd.argoproj.io/tracking-id"));
-        assertTrue(world.done.indexOf("annotate ConfigMap traefik/settings argocd.argoproj.io/tracking-id") < world.done.indexOf("apply Application argocd/traefik"));
+        assertEquals(
+                "traefik:/ConfigMap:traefik/settings",
+                world.text(ArgoWorld.TRAEFIK.ref(), "metadata", "annotations", "argocd.argoproj.io/tracking-id"));
+        assertTrue(world.done.indexOf("annotate ConfigMap traefik/settings argocd.argoproj.io/tracking-id")
+                < world.done.indexOf("apply Application argocd/traefik"));
         world.argo("traefik", SYNCED);
         assertInstanceOf(Probe.Satisfied.class, step.probe(world));
     }
@@ -269,23 +344,34 @@ class ArgoCdStepsTest {
     void aDifferenceThatStaysIsNamedObjectByObject() throws Exception {
         ApplicationsStep step = new ApplicationsStep(world.info(), world.source());
         world.run(step);
-        Documents.at(world.objects.get(ArgoCd.application("traefik")), "metadata").put("creationTimestamp", "2026-11-22T10:00:00Z");
-        String differs = "{sync: {status: OutOfSync}, reconciledAt: \"2026-11-22T10:0%d:50Z\", resources: [{kind: Service, namespace: traefik, name: traefik, status: OutOfSync}]}\n";
+        Documents.at(world.objects.get(ArgoCd.application("traefik")), "metadata")
+                .put("creationTimestamp", "2026-11-22T10:00:00Z");
+        String differs =
+                "{sync: {status: OutOfSync}, reconciledAt: \"2026-11-22T10:0%d:50Z\", resources: [{kind: Service, namespace: traefik, name: traefik, status: OutOfSync}]}\n";
         world.argo("traefik", differs.formatted(0).replace("50Z", "20Z"));
         assertInstanceOf(Probe.Needed.class, step.probe(world), "Argo CD may still be looking");
         world.argo("traefik", differs.formatted(1));
-        Problem found = assertInstanceOf(Probe.Impossible.class, step.probe(world)).problem();
+        Problem found =
+                assertInstanceOf(Probe.Impossible.class, step.probe(world)).problem();
         assertEquals(ProblemCode.ARGO_OUT_OF_SYNC, found.code());
         assertEquals("Service traefik/traefik", found.args().get("objects"));
-        world.argo("traefik", "{sync: {status: Unknown}, reconciledAt: \"2026-11-22T10:01:50Z\", conditions: [{type: ComparisonError, message: knownhosts}]}\n");
-        assertEquals(ProblemCode.ARGO_CANNOT_COMPARE, assertInstanceOf(Probe.Impossible.class, step.probe(world)).problem().code());
+        world.argo(
+                "traefik",
+                "{sync: {status: Unknown}, reconciledAt: \"2026-11-22T10:01:50Z\", conditions: [{type: ComparisonError, message: knownhosts}]}\n");
+        assertEquals(
+                ProblemCode.ARGO_CANNOT_COMPARE,
+                assertInstanceOf(Probe.Impossible.class, step.probe(world))
+                        .problem()
+                        .code());
     }
 
     @Test
     void whatIsHandedOverIsLeftToGit() throws Exception {
         GitTree tree = world.source().tree(world);
         world.put(tree.application(tree.parts().getFirst(), true));
-        world.argo("traefik", "{sync: {status: OutOfSync}, resources: [{kind: ConfigMap, name: settings, status: OutOfSync}]}\n");
+        world.argo(
+                "traefik",
+                "{sync: {status: OutOfSync}, resources: [{kind: ConfigMap, name: settings, status: OutOfSync}]}\n");
         assertInstanceOf(Probe.Satisfied.class, world.run(new ApplicationsStep(world.info(), world.source())));
         assertEquals(List.of(), world.done);
     }
@@ -297,16 +383,24 @@ class ArgoCdStepsTest {
         world.put(tree.application(tree.parts().getFirst(), true));
         applied("before", "hearth");
         applied("theirs", "kubectl");
-        world.argo("traefik", "{sync: {status: OutOfSync}, resources: [{kind: ConfigMap, namespace: traefik, name: settings, status: Synced}, "
-                + "{kind: ConfigMap, namespace: traefik, name: before, status: OutOfSync, requiresPruning: true}, "
-                + "{kind: ConfigMap, namespace: traefik, name: theirs, status: OutOfSync, requiresPruning: true}]}\n");
+        world.argo(
+                "traefik",
+                "{sync: {status: OutOfSync}, resources: [{kind: ConfigMap, namespace: traefik, name: settings, status: Synced}, "
+                        + "{kind: ConfigMap, namespace: traefik, name: before, status: OutOfSync, requiresPruning: true}, "
+                        + "{kind: ConfigMap, namespace: traefik, name: theirs, status: OutOfSync, requiresPruning: true}]}\n");
         assertInstanceOf(Probe.Satisfied.class, world.run(new ApplicationsStep(world.info(), world.source())));
-        assertEquals(List.of("delete ConfigMap traefik/before"), world.done.stream().filter(each -> each.startsWith("delete")).toList());
+        assertEquals(
+                List.of("delete ConfigMap traefik/before"),
+                world.done.stream().filter(each -> each.startsWith("delete")).toList());
     }
 
     private void applied(String name, String manager) {
-        world.objects.put(new ObjectRef("v1", "ConfigMap", "traefik", name), Documents.parse("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name
-                + ", namespace: traefik, annotations: {argocd.argoproj.io/tracking-id: 'traefik:x'}, managedFields: [{manager: " + manager + "}]}\n").getFirst());
+        world.objects.put(
+                new ObjectRef("v1", "ConfigMap", "traefik", name),
+                Documents.parse("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name
+                                + ", namespace: traefik, annotations: {argocd.argoproj.io/tracking-id: 'traefik:x'}, managedFields: [{manager: "
+                                + manager + "}]}\n")
+                        .getFirst());
     }
 
     // cluster/hand-over
@@ -320,11 +414,14 @@ class ArgoCdStepsTest {
         world.argo("root", SYNCED.replace("Healthy", "Progressing"));
         assertInstanceOf(Probe.Needed.class, step.probe(world));
         world.argo("root", SYNCED);
-        assertTrue(assertInstanceOf(Probe.Satisfied.class, step.probe(world)).evidence().contains("1 pods"));
+        assertTrue(assertInstanceOf(Probe.Satisfied.class, step.probe(world))
+                .evidence()
+                .contains("1 pods"));
         assertEquals("false", world.text(ArgoCd.application("traefik"), "spec", "syncPolicy", "automated", "prune"));
         assertEquals("true", world.text(ArgoCd.application("root"), "spec", "syncPolicy", "automated", "selfHeal"));
         pod("a", 1);
-        Problem restarted = assertInstanceOf(Probe.Impossible.class, step.probe(world)).problem();
+        Problem restarted =
+                assertInstanceOf(Probe.Impossible.class, step.probe(world)).problem();
         assertEquals(ProblemCode.ARGO_RESTARTED, restarted.code());
         assertEquals("traefik/a", restarted.args().get("pods"));
         world.objects.remove(new ObjectRef("v1", "Pod", "traefik", "a"));
@@ -359,7 +456,10 @@ class ArgoCdStepsTest {
         assertFalse(main().containsKey(GitTree.path("argocd", proof)));
         world.undone.add("traefik");
         world.acted = true;
-        assertEquals("cluster/traefik: changed", assertInstanceOf(Probe.Needed.class, step.probe(world)).why(), "it synced by itself for the first time");
+        assertEquals(
+                "cluster/traefik: changed",
+                assertInstanceOf(Probe.Needed.class, step.probe(world)).why(),
+                "it synced by itself for the first time");
         world.acted = false;
         world.done.clear();
         assertInstanceOf(Probe.Satisfied.class, world.run(step), "later on the component's own step says so");
@@ -368,9 +468,16 @@ class ArgoCdStepsTest {
 
     @Test
     void aPushThatNeverArrivesIsToldWithArgoCdsWords() {
-        world.objects.put(ArgoCd.application("argocd"), Documents.parse("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: argocd, namespace: argocd}\n").getFirst());
+        world.objects.put(
+                ArgoCd.application("argocd"),
+                Documents.parse(
+                                "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: argocd, namespace: argocd}\n")
+                        .getFirst());
         world.argo("argocd", "{conditions: [{type: ComparisonError, message: no route to host}]}\n");
-        Problem lost = assertThrows(ProblemException.class, () -> world.run(new ProofPushStep(world.info(), world.source(), world.repository()))).problem();
+        Problem lost = assertThrows(
+                        ProblemException.class,
+                        () -> world.run(new ProofPushStep(world.info(), world.source(), world.repository())))
+                .problem();
         assertEquals(ProblemCode.ARGO_CANNOT_COMPARE, lost.code());
         assertTrue(lost.detail().contains("no route to host"), lost.detail());
     }
@@ -380,7 +487,10 @@ class ArgoCdStepsTest {
     }
 
     private RepositoryStep repository(String cluster, String branch) {
-        Repository repository = new Repository(new GitTarget.Ssh(ArgoWorld.TARGET.url(), branch, null), world.repository().git(), folder);
+        Repository repository = new Repository(
+                new GitTarget.Ssh(ArgoWorld.TARGET.url(), branch, null),
+                world.repository().git(),
+                folder);
         return new RepositoryStep(world.info(), world.source(), repository, cluster, "read me\n");
     }
 
@@ -389,7 +499,9 @@ class ArgoCdStepsTest {
     }
 
     private void pod(String name, int restarts) {
-        world.objects.put(new ObjectRef("v1", "Pod", "traefik", name), Documents.parse("""
+        world.objects.put(
+                new ObjectRef("v1", "Pod", "traefik", name),
+                Documents.parse("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: %s, namespace: traefik, uid: "1"}

@@ -49,17 +49,20 @@ import java.util.function.Supplier;
 /** A cluster, a Git host and a run as one step meets them; what Argo CD would do is what a test says. */
 final class ArgoWorld implements StepContext {
     static final GitTarget.Ssh TARGET = new GitTarget.Ssh("git@git.home:home.git", "main", null);
-    static final Manifest TRAEFIK = ArgoCd.note(new ObjectRef("v1", "ConfigMap", "traefik", "settings"), Map.of("a", "b"));
+    static final Manifest TRAEFIK =
+            ArgoCd.note(new ObjectRef("v1", "ConfigMap", "traefik", "settings"), Map.of("a", "b"));
     final Map<ObjectRef, Map<String, Object>> objects = Collections.synchronizedMap(new LinkedHashMap<>());
     final Map<String, SortedMap<String, String>> branches = new TreeMap<>();
     /** Steps that an answer relied on. */
     final List<StepId> relied = new ArrayList<>();
+
     final List<String> done = Collections.synchronizedList(new ArrayList<>());
     Optional<Problem> git = Optional.empty();
-    Runnable meanwhile = () -> { };
+    Runnable meanwhile = () -> {};
     boolean acted;
     /** Components whose step does not find what it made. */
     final Set<String> undone = new TreeSet<>();
+
     Manifest sample = TRAEFIK;
     List<Manifest> early = List.of();
     private int commits;
@@ -71,9 +74,19 @@ final class ArgoWorld implements StepContext {
     }
 
     static ClusterSpec spec() {
-        ClusterDraft draft = ClusterDraft.empty().withName("home").withNodes(List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "192.168.5.100-192.168.5.150", "192.168.5.200",
-                        "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
+        ClusterDraft draft = ClusterDraft.empty()
+                .withName("home")
+                .withNodes(
+                        List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "192.168.5.100-192.168.5.150",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
                 .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
         return Objects.requireNonNull(ClusterDrafts.check(draft).spec());
     }
@@ -83,12 +96,23 @@ final class ArgoWorld implements StepContext {
     }
 
     TreeSource source() {
-        return new TreeSource(List.of(new Applied("cert-manager", () -> early, this), new Applied("traefik", () -> List.of(sample), this)), repository(), spec(), ports());
+        return new TreeSource(
+                List.of(
+                        new Applied("cert-manager", () -> early, this),
+                        new Applied("traefik", () -> List.of(sample), this)),
+                repository(),
+                spec(),
+                ports());
     }
 
     Ports ports() {
-        return new Ports(nothing(dev.hearth.port.RemoteHosts.class), apis(), nothing(dev.hearth.port.Artifacts.class),
-                nothing(dev.hearth.port.Network.class), nothing(dev.hearth.port.Kubeconfigs.class), folder.resolve("kubeconfig"))
+        return new Ports(
+                        nothing(dev.hearth.port.RemoteHosts.class),
+                        apis(),
+                        nothing(dev.hearth.port.Artifacts.class),
+                        nothing(dev.hearth.port.Network.class),
+                        nothing(dev.hearth.port.Kubeconfigs.class),
+                        folder.resolve("kubeconfig"))
                 .keptBy(new RepositoryUpkeep(repository(), "home"));
     }
 
@@ -107,13 +131,22 @@ final class ArgoWorld implements StepContext {
 
     /** What Argo CD's controller says of an Application. */
     void argo(String name, String yaml) {
-        Map<String, Object> application = objects.computeIfAbsent(ArgoCd.application(name), ref -> Documents.parse(
-                "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: " + name + ", namespace: argocd}\n").getFirst());
-        application.put("status", Documents.parse("apiVersion: v1\nkind: Status\nmetadata: {name: x}\nstatus: " + yaml).getFirst().get("status"));
+        Map<String, Object> application = objects.computeIfAbsent(
+                ArgoCd.application(name),
+                ref -> Documents.parse("apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: " + name
+                                + ", namespace: argocd}\n")
+                        .getFirst());
+        application.put(
+                "status",
+                Documents.parse("apiVersion: v1\nkind: Status\nmetadata: {name: x}\nstatus: " + yaml)
+                        .getFirst()
+                        .get("status"));
     }
 
     String text(ObjectRef ref, String... path) {
-        return Optional.ofNullable(objects.get(ref)).flatMap(content -> new LiveObject(ref, content).text(path)).orElse("");
+        return Optional.ofNullable(objects.get(ref))
+                .flatMap(content -> new LiveObject(ref, content).text(path))
+                .orElse("");
     }
 
     /** The step as the engine takes it: act when something is to be done, then look again. */
@@ -129,21 +162,25 @@ final class ArgoWorld implements StepContext {
     }
 
     private ClusterApis apis() {
-        return (ClusterApis) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ClusterApis.class}, (proxy, method, args) -> api());
+        return (ClusterApis) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ClusterApis.class}, (proxy, method, args) -> api());
     }
 
     private ClusterApi api() {
-        return (ClusterApi) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {ClusterApi.class}, (proxy, method, args) -> switch (method.getName()) {
-            case "apply" -> {
-                Manifest manifest = (Manifest) args[0];
-                done.add("apply " + manifest.ref());
-                put(manifest);
-                yield null;
-            }
-            case "objects" -> new Live();
-            case "close" -> null;
-            default -> throw new UnsupportedOperationException(method.getName());
-        });
+        return (ClusterApi) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ClusterApi.class},
+                (proxy, method, args) -> switch (method.getName()) {
+                    case "apply" -> {
+                        Manifest manifest = (Manifest) args[0];
+                        done.add("apply " + manifest.ref());
+                        put(manifest);
+                        yield null;
+                    }
+                    case "objects" -> new Live();
+                    case "close" -> null;
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
     }
 
     private static <T> T nothing(Class<T> port) {
@@ -182,8 +219,12 @@ final class ArgoWorld implements StepContext {
 
         @Override
         public List<LiveObject> list(String apiVersion, String kind, String namespace, String labels) {
-            return objects.entrySet().stream().filter(entry -> entry.getKey().kind().equals(kind) && (namespace.isEmpty() || entry.getKey().namespace().equals(namespace)))
-                    .map(entry -> new LiveObject(entry.getKey(), entry.getValue())).toList();
+            return objects.entrySet().stream()
+                    .filter(entry -> entry.getKey().kind().equals(kind)
+                            && (namespace.isEmpty()
+                                    || entry.getKey().namespace().equals(namespace)))
+                    .map(entry -> new LiveObject(entry.getKey(), entry.getValue()))
+                    .toList();
         }
 
         @Override
@@ -195,7 +236,8 @@ final class ArgoWorld implements StepContext {
         public void annotate(ObjectRef ref, Map<String, String> annotations) throws ProblemException {
             Map<String, Object> object = objects.get(ref);
             if (object == null) {
-                throw Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "test", "object", ref.toString())).asException();
+                throw Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "test", "object", ref.toString()))
+                        .asException();
             }
             annotations.forEach((key, value) -> done.add("annotate " + ref + " " + key));
             Documents.at(object, "metadata", "annotations").putAll(annotations);
@@ -249,7 +291,8 @@ final class ArgoWorld implements StepContext {
 
         @Override
         public String commit(String branch, Map<String, String> put, List<String> remove, String message) {
-            SortedMap<String, String> files = branches.computeIfAbsent(branch, any -> new TreeMap<>(branches.getOrDefault("main", new TreeMap<>())));
+            SortedMap<String, String> files = branches.computeIfAbsent(
+                    branch, any -> new TreeMap<>(branches.getOrDefault("main", new TreeMap<>())));
             files.putAll(put);
             files.keySet().removeAll(remove);
             done.add("push " + branch);

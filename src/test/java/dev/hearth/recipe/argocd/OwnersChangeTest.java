@@ -17,7 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnersChangeTest {
     private static final String STATUS = "{sync: {status: %s}, health: {status: Healthy}, "
             + "resources: [{kind: Deployment, namespace: traefik, name: traefik, status: %1$s}]}\n";
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @Test
     void isNoReasonToStopAndArrivesWithTheHandOver() throws Exception {
@@ -36,7 +38,9 @@ class OwnersChangeTest {
         assertInstanceOf(Probe.Needed.class, applications.probe(world), "nobody but Hearth wrote it");
 
         world.branches.get("main").put(GitTree.path("traefik", world.sample.ref()), "theirs\n");
-        assertEquals("1 Applications Synced, 1 to be as in Git", assertInstanceOf(Probe.Satisfied.class, world.run(applications)).evidence());
+        assertEquals(
+                "1 Applications Synced, 1 to be as in Git",
+                assertInstanceOf(Probe.Satisfied.class, world.run(applications)).evidence());
 
         pod(world, 0);
         HandOverStep handOver = new HandOverStep(world.info(), world.source());
@@ -46,13 +50,20 @@ class OwnersChangeTest {
         world.argo("root", STATUS.formatted("Synced"));
         assertInstanceOf(Probe.Satisfied.class, handOver.probe(world), "what its owner changed starts anew");
 
-        Documents.at(world.objects.get(ArgoCd.application("traefik")), "spec", "syncPolicy", "automated").put("enabled", false);
+        Documents.at(world.objects.get(ArgoCd.application("traefik")), "spec", "syncPolicy", "automated")
+                .put("enabled", false);
         world.argo("traefik", STATUS.formatted("OutOfSync"));
-        assertEquals("1 Applications Synced/Healthy", assertInstanceOf(Probe.Satisfied.class, world.run(handOver)).evidence(), "who switched it off syncs");
+        assertEquals(
+                "1 Applications Synced/Healthy",
+                assertInstanceOf(Probe.Satisfied.class, world.run(handOver)).evidence(),
+                "who switched it off syncs");
     }
 
     private static void pod(ArgoWorld world, int restarts) {
-        world.objects.put(new ObjectRef("v1", "Pod", "traefik", "a"), Documents.parse("apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: traefik}\n"
-                + "status: {containerStatuses: [{restartCount: " + restarts + "}]}\n").getFirst());
+        world.objects.put(
+                new ObjectRef("v1", "Pod", "traefik", "a"),
+                Documents.parse("apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: traefik}\n"
+                                + "status: {containerStatuses: [{restartCount: " + restarts + "}]}\n")
+                        .getFirst());
     }
 }

@@ -20,7 +20,10 @@ class ReadmeTest {
     private final String text = text(new CertificateSource.PrivateCa(), new GitTarget.None());
 
     private static String text(CertificateSource certificates, GitTarget git) {
-        return Readme.of(ArgoWorld.spec(), new PlatformSpec("home.arpa", certificates, git, new RecoverySpec("kit.age", null, null), List.of(), false));
+        return Readme.of(
+                ArgoWorld.spec(),
+                new PlatformSpec(
+                        "home.arpa", certificates, git, new RecoverySpec("kit.age", null, null), List.of(), false));
     }
 
     /** A new app's namespace is not there, and Argo CD makes none unasked. */
@@ -32,16 +35,24 @@ class ReadmeTest {
 
     @Test
     void theIngressServesAPageUnderTheDomain() {
-        Manifest ingress = Documents.manifest(Documents.parse(text.replaceAll("(?s).*```yaml\\n(.*?)```.*", "$1")).getFirst());
+        Manifest ingress = Documents.manifest(Documents.parse(text.replaceAll("(?s).*```yaml\\n(.*?)```.*", "$1"))
+                .getFirst());
         assertEquals("Ingress", ingress.ref().kind());
         assertTrue(ingress.yaml().contains("host: \"NAME.home.arpa\""), ingress.yaml());
     }
 
-    /** Browsers take no wildcard directly under home.arpa; one of an ACME server is for another domain, and serves it. */
+    /**
+     * Browsers take no wildcard directly under home.arpa; one of an ACME server is for another domain, and serves it.
+     */
     @Test
     void withAnAuthorityOfTheHomesOwnThatPageAsksForACertificate() {
-        assertTrue(text.contains("    cert-manager.io/cluster-issuer: hearth-ca\n    cert-manager.io/usages: \"digital signature,key encipherment,server auth\"\nspec:\n  tls:\n    - hosts: [NAME.home.arpa]\n"), text);
-        String acme = text(new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT), new GitTarget.None());
+        assertTrue(
+                text.contains(
+                        "    cert-manager.io/cluster-issuer: hearth-ca\n    cert-manager.io/usages: \"digital signature,key encipherment,server auth\"\nspec:\n  tls:\n    - hosts: [NAME.home.arpa]\n"),
+                text);
+        String acme = text(
+                new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT),
+                new GitTarget.None());
         assertFalse(acme.contains("issuer") || acme.contains("tls") || acme.contains("{"), acme);
         assertTrue(acme.contains("no certificate"), acme);
     }

@@ -22,7 +22,8 @@ class WrittenTest {
     }
 
     private Written.Changes write(Map<String, String> wanted, Predicate<String> upgraded) {
-        Written.Changes changes = Written.of(branch, "home").orElse(Written.nothing("home")).changes(wanted, branch, upgraded);
+        Written.Changes changes =
+                Written.of(branch, "home").orElse(Written.nothing("home")).changes(wanted, branch, upgraded);
         branch.putAll(changes.put());
         return changes;
     }
@@ -31,7 +32,8 @@ class WrittenTest {
     void theOwnersFileStaysAndItsImageIsNamedAgainAndAgain() {
         write(Map.of("server.yaml", OLD, "other.yaml", OLD));
         branch.put("server.yaml", "# mine\n" + OLD);
-        assertEquals(List.of(), write(Map.of("server.yaml", OLD, "other.yaml", OLD)).images());
+        assertEquals(
+                List.of(), write(Map.of("server.yaml", OLD, "other.yaml", OLD)).images());
         for (int look = 0; look < 2; look++) {
             Written.Changes changes = write(Map.of("server.yaml", NEW, "other.yaml", NEW));
             assertEquals(List.of("server.yaml"), changes.kept());
@@ -41,13 +43,18 @@ class WrittenTest {
         assertEquals("# mine\n" + OLD, branch.get("server.yaml"));
         assertEquals(NEW, branch.get("other.yaml"));
         branch.put("server.yaml", "# mine\n" + NEW);
-        assertEquals(List.of(), write(Map.of("server.yaml", NEW, "other.yaml", NEW)).images());
+        assertEquals(
+                List.of(), write(Map.of("server.yaml", NEW, "other.yaml", NEW)).images());
     }
 
-    /** Another computer upgraded the cluster: its files are neither taken back nor removed, and the owner's stay known as theirs. */
+    /**
+     * Another computer upgraded the cluster: its files are neither taken back nor removed, and the owner's stay known
+     * as theirs.
+     */
     @Test
     void whatANewerVersionConsistsOfStays() {
-        write(Map.of("argocd/server.yaml", NEW, "argocd/new.yaml", NEW, "argocd/mine.yaml", NEW, "traefik/old.yaml", OLD));
+        write(Map.of(
+                "argocd/server.yaml", NEW, "argocd/new.yaml", NEW, "argocd/mine.yaml", NEW, "traefik/old.yaml", OLD));
         branch.put("argocd/mine.yaml", "# mine\n" + NEW);
         Map<String, String> before = Map.copyOf(branch);
         Map<String, String> older = Map.of("argocd/server.yaml", OLD, "argocd/old.yaml", OLD, "traefik/old.yaml", OLD);

@@ -38,25 +38,42 @@ class AccountsStepTest {
 
     @BeforeEach
     void aKit() {
-        cluster.kits.put(OLD, Map.of(Kit.ISSUERS, Secret.of(ACCOUNT.yaml() + "---\n" + account("shop", "own-account").yaml())));
+        cluster.kits.put(
+                OLD,
+                Map.of(
+                        Kit.ISSUERS,
+                        Secret.of(ACCOUNT.yaml() + "---\n"
+                                + account("shop", "own-account").yaml())));
         cluster.secrets.put(SecretRef.restorePassphrase(), Secret.of("old"));
     }
 
     @Test
     void theAccountComesBackOnce() throws Exception {
         AccountsStep step = step();
-        assertEquals(List.of(ACCOUNT.ref().toString()), assertInstanceOf(Probe.Needed.class, step.probe(cluster)).changes().stream().map(each -> each.subject()).toList());
+        assertEquals(
+                List.of(ACCOUNT.ref().toString()),
+                assertInstanceOf(Probe.Needed.class, step.probe(cluster)).changes().stream()
+                        .map(each -> each.subject())
+                        .toList());
         step.act(cluster);
         assertInstanceOf(Probe.Satisfied.class, step.probe(cluster));
         step.act(cluster);
-        assertEquals(List.of(ACCOUNT.ref()), cluster.applied.stream().map(Manifest::ref).toList(), "that of an issuer of the owner's has no namespace yet");
-        assertEquals(Documents.content(ACCOUNT).get("data"), cluster.objects.get(ACCOUNT.ref()).content().get("data"));
+        assertEquals(
+                List.of(ACCOUNT.ref()),
+                cluster.applied.stream().map(Manifest::ref).toList(),
+                "that of an issuer of the owner's has no namespace yet");
+        assertEquals(
+                Documents.content(ACCOUNT).get("data"),
+                cluster.objects.get(ACCOUNT.ref()).content().get("data"));
         assertFalse(cluster.log.toString().contains("canary"));
     }
 
     @Test
     void anAccountThatIsInUseStays() throws Exception {
-        cluster.put(Documents.manifest(Documents.parse("apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: " + AcmeIssuers.PRODUCTION.name() + "}\n").getFirst()));
+        cluster.put(Documents.manifest(
+                Documents.parse("apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: "
+                                + AcmeIssuers.PRODUCTION.name() + "}\n")
+                        .getFirst()));
         assertInstanceOf(Probe.Satisfied.class, step().probe(cluster));
         cluster.objects.clear();
         cluster.secrets.clear();
@@ -67,11 +84,18 @@ class AccountsStepTest {
     /** An authority that gives no more certificates this week has registered the cluster all the same. */
     @Test
     void theCertificateComesBackWhereThereIsNoneYet() throws Exception {
-        Manifest certificate = SealedSecrets.secret(Traefik.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
-        cluster.kits.put(OLD, Map.of(Kit.ISSUERS, Secret.of(ACCOUNT.yaml()), Kit.CERTIFICATE, Secret.of(certificate.yaml())));
-        cluster.put(Documents.manifest(Documents.parse("apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: " + AcmeIssuers.PRODUCTION.name() + "}\n").getFirst()));
+        Manifest certificate = SealedSecrets.secret(
+                Traefik.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
+        cluster.kits.put(
+                OLD, Map.of(Kit.ISSUERS, Secret.of(ACCOUNT.yaml()), Kit.CERTIFICATE, Secret.of(certificate.yaml())));
+        cluster.put(Documents.manifest(
+                Documents.parse("apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: "
+                                + AcmeIssuers.PRODUCTION.name() + "}\n")
+                        .getFirst()));
         step().act(cluster);
-        assertEquals(List.of(Traefik.namespace().ref(), Traefik.CERTIFICATE), cluster.applied.stream().map(Manifest::ref).toList());
+        assertEquals(
+                List.of(Traefik.namespace().ref(), Traefik.CERTIFICATE),
+                cluster.applied.stream().map(Manifest::ref).toList());
         cluster.kits.clear();
         assertInstanceOf(Probe.Satisfied.class, step().probe(cluster));
     }
@@ -79,25 +103,46 @@ class AccountsStepTest {
     /** Devices trust it. */
     @Test
     void theHomesOwnAuthorityComesBackWithoutWhatItSigned() throws Exception {
-        Manifest authority = SealedSecrets.secret(PrivateAuthority.SECRET, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
-        cluster.kits.put(OLD, Map.of(Kit.ISSUERS, Secret.of(authority.yaml()), Kit.CERTIFICATE, Secret.of(account("traefik", "wildcard-tls").yaml())));
+        Manifest authority = SealedSecrets.secret(
+                PrivateAuthority.SECRET, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
+        cluster.kits.put(
+                OLD,
+                Map.of(
+                        Kit.ISSUERS,
+                        Secret.of(authority.yaml()),
+                        Kit.CERTIFICATE,
+                        Secret.of(account("traefik", "wildcard-tls").yaml())));
         step(PrivateAuthority.ISSUER).act(cluster);
-        assertEquals(List.of(PrivateAuthority.SECRET), cluster.applied.stream().map(Manifest::ref).toList());
+        assertEquals(
+                List.of(PrivateAuthority.SECRET),
+                cluster.applied.stream().map(Manifest::ref).toList());
     }
 
     @Test
     void aStrangersKitBringsNothingElse() throws Exception {
-        Manifest certificate = SealedSecrets.secret(Traefik.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
-        cluster.kits.put(OLD, Map.of(Kit.CERTIFICATE, Secret.of(certificate.yaml() + "---\n" + account("kube-system", "k3s-serving").yaml())));
+        Manifest certificate = SealedSecrets.secret(
+                Traefik.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
+        cluster.kits.put(
+                OLD,
+                Map.of(
+                        Kit.CERTIFICATE,
+                        Secret.of(certificate.yaml() + "---\n"
+                                + account("kube-system", "k3s-serving").yaml())));
         step().act(cluster);
-        assertEquals(List.of(Traefik.namespace().ref(), Traefik.CERTIFICATE), cluster.applied.stream().map(Manifest::ref).toList());
+        assertEquals(
+                List.of(Traefik.namespace().ref(), Traefik.CERTIFICATE),
+                cluster.applied.stream().map(Manifest::ref).toList());
         cluster.kits.put(OLD, Map.of(Kit.ISSUERS, Secret.of(ACCOUNT.yaml() + """
                 ---
                 apiVersion: apps/v1
                 kind: DaemonSet
                 metadata: {name: canary, namespace: cert-manager}
                 """)));
-        assertEquals(ProblemCode.KIT_DAMAGED, assertThrows(ProblemException.class, () -> step().act(cluster)).problem().code());
+        assertEquals(
+                ProblemCode.KIT_DAMAGED,
+                assertThrows(ProblemException.class, () -> step().act(cluster))
+                        .problem()
+                        .code());
         assertEquals(2, cluster.applied.size());
     }
 
@@ -106,11 +151,20 @@ class AccountsStepTest {
     }
 
     private AccountsStep step(ObjectRef issuer) {
-        return new AccountsStep(NodeStepInfo.onCluster(PlatformIds.ACME_ACCOUNTS, "cert-manager", Patience.none("it"), List.of()), issuer, OLD,
-                PlayedCluster.spec(new ClusterDraft.Recovery("/home/me/home.kit.age", "desk", OLD.toString())), cluster.ports(), cluster.safe(Path.of("home")));
+        return new AccountsStep(
+                NodeStepInfo.onCluster(PlatformIds.ACME_ACCOUNTS, "cert-manager", Patience.none("it"), List.of()),
+                issuer,
+                OLD,
+                PlayedCluster.spec(new ClusterDraft.Recovery("/home/me/home.kit.age", "desk", OLD.toString())),
+                cluster.ports(),
+                cluster.safe(Path.of("home")));
     }
 
     private static Manifest account(String namespace, String name) {
-        return SealedSecrets.secret(new ObjectRef("v1", "Secret", namespace, name), "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary " + name)));
+        return SealedSecrets.secret(
+                new ObjectRef("v1", "Secret", namespace, name),
+                "Opaque",
+                Map.of(),
+                Map.of("tls.key", Secret.of("canary " + name)));
     }
 }

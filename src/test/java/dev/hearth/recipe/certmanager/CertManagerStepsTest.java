@@ -52,7 +52,8 @@ class CertManagerStepsTest {
 
     @Test
     void theRehearsalDecidesWhetherTheWorldIsAsked() throws Exception {
-        CertificateSource acme = new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
+        CertificateSource acme =
+                new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
         assertEquals(true, asksWorld(acme), "a script asks whoever answers");
         assertEquals(false, asksWorld(new CertificateSource.PrivateCa()));
         cluster.outputs = cluster.outputs.with(PlatformKeys.ASKS_WORLD, false);
@@ -62,7 +63,8 @@ class CertManagerStepsTest {
     /** The authority refuses its key for ever, and a recovery kit may have brought it back. */
     @Test
     void anAccountThatIsNoMoreGoesWithItsIssuerAndAnyOtherStays() throws Exception {
-        CertificateSource acme = new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
+        CertificateSource acme =
+                new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
         Step certificate = step(PlatformIds.CERTIFICATE, acme);
         ObjectRef account = new ObjectRef("v1", "Secret", "cert-manager", "letsencrypt-production-account");
         cluster.put(SealedSecrets.secret(account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary"))));
@@ -72,20 +74,32 @@ class CertManagerStepsTest {
         refused("400 urn:ietf:params:acme:error:malformed: Unable to validate JWS :: No Key ID in JWS header");
         certificate.act(cluster);
         assertTrue(cluster.objects.containsKey(account), "cert-manager may only have failed to look it up");
-        assertEquals(Optional.empty(), cluster.objects.get(AcmeIssuers.PRODUCTION).condition("Ready"), "a new issuer registers with it");
-        refused("403 urn:ietf:params:acme:error:unauthorized: An account with the provided public key exists but is deactivated");
+        assertEquals(
+                Optional.empty(),
+                cluster.objects.get(AcmeIssuers.PRODUCTION).condition("Ready"),
+                "a new issuer registers with it");
+        refused(
+                "403 urn:ietf:params:acme:error:unauthorized: An account with the provided public key exists but is deactivated");
         certificate.act(cluster);
         assertFalse(cluster.objects.containsKey(account), "cert-manager makes a new one");
-        assertEquals(Optional.empty(), cluster.objects.get(AcmeIssuers.PRODUCTION).condition("Ready"), "a new issuer");
+        assertEquals(
+                Optional.empty(), cluster.objects.get(AcmeIssuers.PRODUCTION).condition("Ready"), "a new issuer");
     }
 
     private void refused(String words) {
-        cluster.put(Documents.manifest(Documents.parse("apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: letsencrypt-production}\n"
-                + "status: {conditions: [{type: Ready, status: 'False', reason: ErrRegisterACMEAccount, message: '" + words + "'}]}\n").getFirst()));
+        cluster.put(Documents.manifest(Documents.parse(
+                        "apiVersion: cert-manager.io/v1\nkind: ClusterIssuer\nmetadata: {name: letsencrypt-production}\n"
+                                + "status: {conditions: [{type: Ready, status: 'False', reason: ErrRegisterACMEAccount, message: '"
+                                + words + "'}]}\n")
+                .getFirst()));
     }
 
     private boolean asksWorld(CertificateSource certificates) throws Exception {
-        return ((InGit) step(PlatformIds.CERT_MANAGER, certificates)).manifests(cluster).getFirst().yaml().contains("--dns01-recursive-nameservers=1.1.1.1:53");
+        return ((InGit) step(PlatformIds.CERT_MANAGER, certificates))
+                .manifests(cluster)
+                .getFirst()
+                .yaml()
+                .contains("--dns01-recursive-nameservers=1.1.1.1:53");
     }
 
     private Step step(StepId id, CertificateSource certificates) throws Exception {
@@ -96,11 +110,21 @@ class CertManagerStepsTest {
             default -> null;
         });
         Ports none = cluster.ports();
-        Ports ports = new Ports(none.hosts(), none.apis(), artifacts, none.network(), none.kubeconfigs(), none.kubeconfig());
-        PlatformSpec platform = new PlatformSpec("home.example.com", certificates, new GitTarget.None(), new RecoverySpec("kit.age", null, null), List.of(), false);
+        Ports ports =
+                new Ports(none.hosts(), none.apis(), artifacts, none.network(), none.kubeconfigs(), none.kubeconfig());
+        PlatformSpec platform = new PlatformSpec(
+                "home.example.com",
+                certificates,
+                new GitTarget.None(),
+                new RecoverySpec("kit.age", null, null),
+                List.of(),
+                false);
         Outside outside = new Outside(port(DnsRehearsals.class, (name, arguments) -> null), null, cluster.safe(folder));
         ClusterSpec spec = PlayedCluster.spec(new ClusterDraft.Recovery("", "", ""));
-        return CertManagerSteps.steps(spec, platform, PracticeReleases.ANY, PlatformIds.SEALED_SECRETS, ports, outside).stream()
-                .filter(step -> step.info().id().equals(id)).findFirst().orElseThrow();
+        return CertManagerSteps.steps(spec, platform, PracticeReleases.ANY, PlatformIds.SEALED_SECRETS, ports, outside)
+                .stream()
+                .filter(step -> step.info().id().equals(id))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -27,20 +27,39 @@ class DnsCredentialStepTest {
     private static final DnsProvider PROVIDER = new DnsProvider.Cloudflare();
     private final PlayedCluster cluster = new PlayedCluster();
     private final MemorySecretStore secrets = new MemorySecretStore();
-    private final DnsCredentialStep step = new DnsCredentialStep(NodeStepInfo.onCluster(PlatformIds.DNS_CREDENTIAL, "cert-manager", Patience.none("it"), List.of()), PROVIDER, secrets,
-            PlayedCluster.spec(new ClusterDraft.Recovery("", "", "")), cluster.ports());
+    private final DnsCredentialStep step = new DnsCredentialStep(
+            NodeStepInfo.onCluster(PlatformIds.DNS_CREDENTIAL, "cert-manager", Patience.none("it"), List.of()),
+            PROVIDER,
+            secrets,
+            PlayedCluster.spec(new ClusterDraft.Recovery("", "", "")),
+            cluster.ports());
 
     /** The keychain has the one of last year; the cluster's was rotated since. */
     @Test
     void whatWasRecalledIsNotForcedOnAClusterThatHasAnother() throws Exception {
-        ObjectRef sealed = new ObjectRef("bitnami.com/v1alpha1", "SealedSecret", AcmeIssuers.CREDENTIAL.namespace(), AcmeIssuers.CREDENTIAL.name());
-        cluster.objects.put(sealed, new LiveObject(sealed, Map.of("status", Map.of("conditions", List.of(Map.of("type", "Synced", "status", "True"))))));
-        cluster.put(SealedSecrets.secret(AcmeIssuers.CREDENTIAL, "Opaque", Map.of(), Map.of(AcmeIssuers.credentialKey(PROVIDER), Secret.of("rotated"))));
+        ObjectRef sealed = new ObjectRef(
+                "bitnami.com/v1alpha1",
+                "SealedSecret",
+                AcmeIssuers.CREDENTIAL.namespace(),
+                AcmeIssuers.CREDENTIAL.name());
+        cluster.objects.put(
+                sealed,
+                new LiveObject(
+                        sealed,
+                        Map.of("status", Map.of("conditions", List.of(Map.of("type", "Synced", "status", "True"))))));
+        cluster.put(SealedSecrets.secret(
+                AcmeIssuers.CREDENTIAL,
+                "Opaque",
+                Map.of(),
+                Map.of(AcmeIssuers.credentialKey(PROVIDER), Secret.of("rotated"))));
         secrets.recall(SecretRef.dnsCredential(), Secret.of("old"));
         assertInstanceOf(Probe.Satisfied.class, step.probe(cluster));
         for (String typed : List.of("old", "new")) {
             secrets.put(SecretRef.dnsCredential(), Secret.of(typed));
-            assertThrows(MissingOutputException.class, () -> step.probe(cluster), "it is sealed, which takes the keys of an earlier step");
+            assertThrows(
+                    MissingOutputException.class,
+                    () -> step.probe(cluster),
+                    "it is sealed, which takes the keys of an earlier step");
         }
     }
 }

@@ -33,7 +33,6 @@ import dev.hearth.engine.run.Limits;
 import dev.hearth.port.DnsApi;
 import dev.hearth.port.DnsRehearsals;
 import dev.hearth.port.KnownSums;
-import dev.hearth.port.KnownSums;
 import dev.hearth.practice.Fault;
 import dev.hearth.practice.PracticeClock;
 import dev.hearth.practice.PracticeHomelab;
@@ -43,8 +42,8 @@ import dev.hearth.recipe.shared.PlatformKeys;
 import dev.hearth.recipe.shared.PlayedCluster;
 import dev.hearth.recipe.shared.Safe;
 import dev.hearth.recipe.shared.WrappedStep;
-import java.nio.file.Files;
 import dev.hearth.sealing.SealingKey;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +58,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** On practice's DNS, through the real rehearsal. */
 class DnsRehearsalStepTest {
     private static final Secret TOKEN = Secret.of("canary-token-of-this-test");
-    private static final Releases RELEASES = new Releases(new Releases.K3s("v1.36.3+k3s1", new Download("k3s install script", "https://get.k3s.io", null, null), Map.of(), Map.of()),
-            new Releases.KubeVip("v1.2.3", "ghcr.io/kube-vip/kube-vip:v1.2.3"), Map.of());
+    private static final Releases RELEASES = new Releases(
+            new Releases.K3s(
+                    "v1.36.3+k3s1",
+                    new Download("k3s install script", "https://get.k3s.io", null, null),
+                    Map.of(),
+                    Map.of()),
+            new Releases.KubeVip("v1.2.3", "ghcr.io/kube-vip/kube-vip:v1.2.3"),
+            Map.of());
 
     private static final AcmeServers AT_HOME = new AcmeServers("https://ca.home/staging", "https://ca.home/acme", null);
 
@@ -81,29 +86,43 @@ class DnsRehearsalStepTest {
     void itActsOnceAndIsSatisfiedFromThenOn() throws Exception {
         DnsRehearsalStep step = step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
         Probe.Needed needed = assertInstanceOf(Probe.Needed.class, step.probe(context));
-        assertEquals("TXT _hearth-rehearsal.home.example.com", needed.changes().getFirst().subject());
+        assertEquals(
+                "TXT _hearth-rehearsal.home.example.com",
+                needed.changes().getFirst().subject());
         step.act(context);
         Probe.Satisfied satisfied = assertInstanceOf(Probe.Satisfied.class, step.probe(context));
         assertTrue(satisfied.evidence().startsWith("seen at ns1.provider.example after "), satisfied::evidence);
         assertEquals(Optional.of(true), satisfied.outputs().find(PlatformKeys.ASKS_WORLD));
-        assertInstanceOf(Probe.Satisfied.class, step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT).probe(context));
+        assertInstanceOf(
+                Probe.Satisfied.class,
+                step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT).probe(context));
         assertEquals("letsencrypt.org", rehearsals.getFirst().authority());
-        assertTrue(context.lines.stream().anyMatch(line -> line.contains("ns2.provider.example after ")), context.lines::toString);
+        assertTrue(
+                context.lines.stream().anyMatch(line -> line.contains("ns2.provider.example after ")),
+                context.lines::toString);
     }
 
     @Test
     void anotherCredentialOrProviderIsRehearsedAgain() throws Exception {
         step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT).act(context);
-        assertInstanceOf(Probe.Needed.class, step(new DnsProvider.DigitalOcean(), AcmeServers.LETS_ENCRYPT).probe(context));
+        assertInstanceOf(
+                Probe.Needed.class,
+                step(new DnsProvider.DigitalOcean(), AcmeServers.LETS_ENCRYPT).probe(context));
         home.secrets().put(SecretRef.dnsCredential(), Secret.of("another"));
-        assertInstanceOf(Probe.Needed.class, step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT).probe(context));
+        assertInstanceOf(
+                Probe.Needed.class,
+                step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT).probe(context));
     }
 
     @Test
     void whoOnlyLooksNeedsNoCredential() throws Exception {
         DnsRehearsalStep step = step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
         home.secrets().forget(SecretRef.dnsCredential());
-        assertEquals(ProblemCode.DNS_CREDENTIAL_MISSING, assertInstanceOf(Probe.Impossible.class, step.probe(context)).problem().code());
+        assertEquals(
+                ProblemCode.DNS_CREDENTIAL_MISSING,
+                assertInstanceOf(Probe.Impossible.class, step.probe(context))
+                        .problem()
+                        .code());
         home.secrets().put(SecretRef.dnsCredential(), TOKEN);
         step.act(context);
         home.secrets().forget(SecretRef.dnsCredential());
@@ -114,18 +133,30 @@ class DnsRehearsalStepTest {
     void aViewOfTheRoutersOwnIsHandedOnEvenByTheNextRun() throws Exception {
         DnsRehearsalStep step = step(new DnsProvider.Cloudflare(), AT_HOME);
         step.act(context);
-        assertEquals(Optional.of(false), assertInstanceOf(Probe.Satisfied.class, step.probe(context)).outputs().find(PlatformKeys.ASKS_WORLD));
+        assertEquals(
+                Optional.of(false),
+                assertInstanceOf(Probe.Satisfied.class, step.probe(context))
+                        .outputs()
+                        .find(PlatformKeys.ASKS_WORLD));
         home.set(Fault.SPLIT_HORIZON, true);
         step.act(context);
         home.set(Fault.SPLIT_HORIZON, false);
-        assertEquals(Optional.of(true), assertInstanceOf(Probe.Satisfied.class, step.probe(context)).outputs().find(PlatformKeys.ASKS_WORLD));
+        assertEquals(
+                Optional.of(true),
+                assertInstanceOf(Probe.Satisfied.class, step.probe(context))
+                        .outputs()
+                        .find(PlatformKeys.ASKS_WORLD));
     }
 
     @Test
     void aKeyThatMayOnlyReadFailsAndNothingIsNoted() throws Exception {
         home.set(Fault.DNS_KEY_READ_ONLY, true);
         DnsRehearsalStep step = step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
-        assertEquals(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, assertThrows(ProblemException.class, () -> step.act(context)).problem().code());
+        assertEquals(
+                ProblemCode.DNS_CREDENTIAL_FORBIDDEN,
+                assertThrows(ProblemException.class, () -> step.act(context))
+                        .problem()
+                        .code());
         assertInstanceOf(Probe.Needed.class, step.probe(context));
         home.set(Fault.DNS_KEY_READ_ONLY, false);
         step.act(context);
@@ -139,16 +170,23 @@ class DnsRehearsalStepTest {
         Step alone = new WrappedStep(step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT)) {
             @Override
             public StepInfo info() {
-                return NodeStepInfo.onCluster(super.info().id(), "cert-manager", super.info().patience(), List.of());
+                return NodeStepInfo.onCluster(
+                        super.info().id(), "cert-manager", super.info().patience(), List.of());
             }
         };
         Plan plan = Plan.of(List.of(alone), true);
         CountDownLatch written = new CountDownLatch(1);
-        RunHandle run = new Engine(home.clock(), Limits.usual()).start(plan, Event.Mode.APPLY, new MemoryJournal(), entry -> {
-            if (entry.event() instanceof Event.StepProgress) {
-                written.countDown();
-            }
-        }, line -> {});
+        RunHandle run = new Engine(home.clock(), Limits.usual())
+                .start(
+                        plan,
+                        Event.Mode.APPLY,
+                        new MemoryJournal(),
+                        entry -> {
+                            if (entry.event() instanceof Event.StepProgress) {
+                                written.countDown();
+                            }
+                        },
+                        line -> {});
         assertTrue(written.await(20, TimeUnit.SECONDS));
         run.cancel(Event.Cancel.NOW);
         assertEquals(Event.Outcome.CANCELLED, run.await());
@@ -185,9 +223,16 @@ class DnsRehearsalStepTest {
             rehearsals.add(rehearsal);
             return real.rehearse(rehearsal, watcher);
         };
-        Outside outside = new Outside(heard, home.git(), new Safe(home.kits(), home.secrets(), folder, KnownSums.inMemory(), SealingKey.PLAYED_BITS));
-        return new DnsRehearsalStep("home.example.com", new CertificateSource.Acme(null, provider, servers),
-                PlayedCluster.spec(new ClusterDraft.Recovery("", "", "")), new PlayedCluster().ports(), outside);
+        Outside outside = new Outside(
+                heard,
+                home.git(),
+                new Safe(home.kits(), home.secrets(), folder, KnownSums.inMemory(), SealingKey.PLAYED_BITS));
+        return new DnsRehearsalStep(
+                "home.example.com",
+                new CertificateSource.Acme(null, provider, servers),
+                PlayedCluster.spec(new ClusterDraft.Recovery("", "", "")),
+                new PlayedCluster().ports(),
+                outside);
     }
 
     private static final class Context implements StepContext {

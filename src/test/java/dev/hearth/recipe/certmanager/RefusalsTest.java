@@ -27,7 +27,10 @@ class RefusalsTest {
     private static final DnsProvider ROUTE53 = new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1");
 
     private static Refusals by(DnsProvider provider) {
-        return new Refusals("home.example.com", new Acme("ann@example.com", provider, AcmeServers.LETS_ENCRYPT), AcmeServers.LETS_ENCRYPT.production());
+        return new Refusals(
+                "home.example.com",
+                new Acme("ann@example.com", provider, AcmeServers.LETS_ENCRYPT),
+                AcmeServers.LETS_ENCRYPT.production());
     }
 
     @ParameterizedTest
@@ -67,7 +70,8 @@ class RefusalsTest {
             DNS_REJECTED             | while querying the Cloudflare API for POST "/zones/1/dns_records" \t Error: 81054: A CNAME record with that host already exists.
             """)
     void cloudflaresWordsToo(ProblemCode code, String words) {
-        assertEquals(code, by(new DnsProvider.Cloudflare()).of(words).orElseThrow().code());
+        assertEquals(
+                code, by(new DnsProvider.Cloudflare()).of(words).orElseThrow().code());
     }
 
     @ParameterizedTest
@@ -92,20 +96,40 @@ class RefusalsTest {
     /** The rehearsal writes at another name and passes. */
     @Test
     void aRecordInTheWaySaysWhere() {
-        Problem problem = by(new DnsProvider.DigitalOcean()).of("POST https://api.digitalocean.com/v2/domains/example.com/records: 422 CNAME records cannot share a name with other records").orElseThrow();
+        Problem problem = by(new DnsProvider.DigitalOcean())
+                .of(
+                        "POST https://api.digitalocean.com/v2/domains/example.com/records: 422 CNAME records cannot share a name with other records")
+                .orElseThrow();
         assertEquals(Map.of("provider", "DigitalOcean", "name", "_acme-challenge.home.example.com"), problem.args());
     }
 
     @Test
     void whatPassesByItselfIsTriedAgain() {
-        assertEquals(Retry.SOON, by(ROUTE53).of("503 urn:ietf:params:acme:error:serverInternal").orElseThrow().retry());
-        assertEquals(Retry.SOON, by(ROUTE53).of("api error Throttling: Rate exceeded").orElseThrow().retry());
-        assertEquals(Optional.empty(), by(ROUTE53).of("Waiting for DNS-01 challenge propagation: DNS record for \"home.example.com\" not yet propagated"));
+        assertEquals(
+                Retry.SOON,
+                by(ROUTE53)
+                        .of("503 urn:ietf:params:acme:error:serverInternal")
+                        .orElseThrow()
+                        .retry());
+        assertEquals(
+                Retry.SOON,
+                by(ROUTE53)
+                        .of("api error Throttling: Rate exceeded")
+                        .orElseThrow()
+                        .retry());
+        assertEquals(
+                Optional.empty(),
+                by(ROUTE53)
+                        .of(
+                                "Waiting for DNS-01 challenge propagation: DNS record for \"home.example.com\" not yet propagated"));
     }
 
     @Test
     void whatEndedHasAtLeastAPlace() {
-        Problem problem = by(ROUTE53).ended("Certificate traefik/wildcard", "Failed to finalize Order: 400 urn:ietf:params:acme:error:badCSR: no");
+        Problem problem = by(ROUTE53)
+                .ended(
+                        "Certificate traefik/wildcard",
+                        "Failed to finalize Order: 400 urn:ietf:params:acme:error:badCSR: no");
         assertEquals(ProblemCode.ACME_REFUSED, problem.code());
         assertEquals("Certificate traefik/wildcard", problem.args().get("object"));
     }
@@ -114,8 +138,11 @@ class RefusalsTest {
     void everySentenceHasItsValues() {
         Texts texts = Texts.in(Locale.ENGLISH);
         for (String words : List.of("rateLimited", "invalidContact", "caa", "serverInternal", "accountDoesNotExist")) {
-            ProblemText text = ProblemText.of(by(ROUTE53).of("urn:ietf:params:acme:error:" + words).orElseThrow(), texts);
-            assertFalse((text.title() + text.found() + text.required() + text.why() + text.fix()).contains("{"), text.toString());
+            ProblemText text = ProblemText.of(
+                    by(ROUTE53).of("urn:ietf:params:acme:error:" + words).orElseThrow(), texts);
+            assertFalse(
+                    (text.title() + text.found() + text.required() + text.why() + text.fix()).contains("{"),
+                    text.toString());
             assertTrue(text.found().length() > 10);
         }
     }

@@ -46,12 +46,18 @@ class ConfigStepTest {
 
     @Test
     void aDifferenceUnderARunningServerIsADriftThatIsWritten() throws Exception {
-        Probe.Drifted drifted = assertInstanceOf(Probe.Drifted.class, probe(right.replace("servicelb", "local-storage")));
+        Probe.Drifted drifted =
+                assertInstanceOf(Probe.Drifted.class, probe(right.replace("servicelb", "local-storage")));
         assertEquals(K3sPaths.CONFIG + " differs: disable", drifted.why());
-        assertEquals(List.of(Change.Verb.WRITE, Change.Verb.CREATE), drifted.repair().stream().map(Change::verb).toList());
+        assertEquals(
+                List.of(Change.Verb.WRITE, Change.Verb.CREATE),
+                drifted.repair().stream().map(Change::verb).toList());
         new ConfigStep(Played.spec(), node1, world.ports()).act(world);
-        List<String> acts = world.asked.stream().filter(asked -> !asked.contains("unit-state") && !asked.contains("read-file")).toList();
-        assertEquals(List.of("node1 write-file " + K3sPaths.CONFIG_BEFORE, "node1 write-file " + K3sPaths.CONFIG), acts);
+        List<String> acts = world.asked.stream()
+                .filter(asked -> !asked.contains("unit-state") && !asked.contains("read-file"))
+                .toList();
+        assertEquals(
+                List.of("node1 write-file " + K3sPaths.CONFIG_BEFORE, "node1 write-file " + K3sPaths.CONFIG), acts);
     }
 
     @Test
@@ -64,10 +70,15 @@ class ConfigStepTest {
 
     @Test
     void aFileThatWasEditedByHandIsADriftThatNamesWhatGoes() throws Exception {
-        Probe.Drifted drifted = assertInstanceOf(Probe.Drifted.class, probe(right + "debug: true\nkubelet-arg:\n- max-pods=200\n"));
+        Probe.Drifted drifted =
+                assertInstanceOf(Probe.Drifted.class, probe(right + "debug: true\nkubelet-arg:\n- max-pods=200\n"));
         assertEquals(K3sPaths.CONFIG + " differs: format, debug, kubelet-arg", drifted.why());
-        assertEquals("debug, kubelet-arg in /etc/rancher/k3s/config.yaml; own settings belong in /etc/rancher/k3s/config.yaml.d", drifted.repair().getLast().subject());
-        assertEquals(K3sPaths.CONFIG + " differs: format", assertInstanceOf(Probe.Drifted.class, probe("no: [yaml")).why());
+        assertEquals(
+                "debug, kubelet-arg in /etc/rancher/k3s/config.yaml; own settings belong in /etc/rancher/k3s/config.yaml.d",
+                drifted.repair().getLast().subject());
+        assertEquals(
+                K3sPaths.CONFIG + " differs: format",
+                assertInstanceOf(Probe.Drifted.class, probe("no: [yaml")).why());
     }
 
     @Test
@@ -100,17 +111,40 @@ class ConfigStepTest {
     @Test
     void oneMoreServerInTheCertificateIsNoDriftAndTheVipMissingIsOne() throws Exception {
         assertInstanceOf(Probe.Satisfied.class, probe(right.replace(", \"192.168.5.13\"", "")));
-        assertEquals(K3sPaths.CONFIG + " differs: tls-san", assertInstanceOf(Probe.Drifted.class, probe(right.replace("tls-san: [\"192.168.5.200\", ", "tls-san: ["))).why());
+        assertEquals(
+                K3sPaths.CONFIG + " differs: tls-san",
+                assertInstanceOf(
+                                Probe.Drifted.class,
+                                probe(right.replace("tls-san: [\"192.168.5.200\", ", "tls-san: [")))
+                        .why());
     }
 
     /** Another value would restart every server of a cluster that stands. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"|1000|", "node1/res.media|5000|", "node2/res.fsync|5000|", "node2/res.mem|1000|", "node1/res.media|1000|1000", "|5000|5000"})
-    void etcdIsAsPatientAsWhenTheClusterBegan(@Nullable String accepted, String election, @Nullable String standing) throws Exception {
-        ClusterSpec spec = Played.spec().withDecisions(Decisions.NONE.accept(accepted == null ? List.of() : List.of(accepted), true));
-        world.facts(1, standing == null ? "old.config=home\nold.election=9\n" : "old.config=home\nold.data=server\nold.election=" + standing + "\n").facts(3, "");
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "|1000|",
+                "node1/res.media|5000|",
+                "node2/res.fsync|5000|",
+                "node2/res.mem|1000|",
+                "node1/res.media|1000|1000",
+                "|5000|5000"
+            })
+    void etcdIsAsPatientAsWhenTheClusterBegan(@Nullable String accepted, String election, @Nullable String standing)
+            throws Exception {
+        ClusterSpec spec = Played.spec()
+                .withDecisions(Decisions.NONE.accept(accepted == null ? List.of() : List.of(accepted), true));
+        world.facts(
+                        1,
+                        standing == null
+                                ? "old.config=home\nold.election=9\n"
+                                : "old.config=home\nold.data=server\nold.election=" + standing + "\n")
+                .facts(3, "");
         for (NodeSpec server : List.of(spec.nodes().getFirst(), spec.nodes().getLast())) {
-            assertEquals("election-timeout=" + election, Configs.of(spec, server, world).lists().get("etcd-arg").getLast());
+            assertEquals(
+                    "election-timeout=" + election,
+                    Configs.of(spec, server, world).lists().get("etcd-arg").getLast());
         }
     }
 
@@ -118,7 +152,9 @@ class ConfigStepTest {
     void theFirstServerBeginsOnlyWhereNoClusterStands() throws Exception {
         world.facts(1, "");
         String joining = Configs.of(Played.spec(), node1, world).render().revealText();
-        assertTrue(joining.contains("server: \"https://192.168.5.200:6443\"") && !joining.contains("cluster-init"), joining);
+        assertTrue(
+                joining.contains("server: \"https://192.168.5.200:6443\"") && !joining.contains("cluster-init"),
+                joining);
         world.with(Keys.STANDING, new Standing(node1, false));
         assertTrue(Configs.of(Played.spec(), node1, world).render().revealText().contains("cluster-init: \"true\""));
     }

@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The refusals that keep a run from touching a machine that is not its own, whatever preflight said before. */
 class FactsStepTest {
-    private static final String BARE = "survey=1\nos.machine=x86_64\nnet.address=eth0 192.168.5.11/24 static\n%send=ok\n";
+    private static final String BARE =
+            "survey=1\nos.machine=x86_64\nnet.address=eth0 192.168.5.11/24 static\n%send=ok\n";
 
     @ParameterizedTest
     @CsvSource({"old.config=foreign", "old.config=other", "old.unit=k3s active", "old.data=server"})
@@ -35,7 +36,11 @@ class FactsStepTest {
 
     /** k3s keeps both for as long as it is there. */
     @ParameterizedTest
-    @CsvSource({"old.unit=k3s-agent active,agent node1", "old.name=node9|old.data=server,server node9", "old.name=node9|old.unit=k3s-agent active|old.data=agent,agent node9"})
+    @CsvSource({
+        "old.unit=k3s-agent active,agent node1",
+        "old.name=node9|old.data=server,server node9",
+        "old.name=node9|old.unit=k3s-agent active|old.data=agent,agent node9"
+    })
     void anotherRoleOrNameThanInTheClusterIsRefusedUnlessK3sGoes(String traces, String found) throws Exception {
         String survey = BARE.formatted("old.config=home\n" + traces.replace('|', '\n') + "\n");
         Probe.Impossible refused = assertInstanceOf(Probe.Impossible.class, probe(survey));
@@ -47,15 +52,21 @@ class FactsStepTest {
     @ParameterizedTest
     @CsvSource({"192.168.5.11/24,192.168.5.99/24,NODE_ADDRESS_MISSING", "x86_64,riscv64,ARCH_NOT_OFFERED"})
     void whatK3sCannotRunOnIsRefused(String right, String wrong, ProblemCode code) throws Exception {
-        Probe.Impossible refused = assertInstanceOf(Probe.Impossible.class, probe(BARE.formatted("").replace(right, wrong)));
+        Probe.Impossible refused = assertInstanceOf(
+                Probe.Impossible.class, probe(BARE.formatted("").replace(right, wrong)));
         assertEquals(code, refused.problem().code());
     }
 
     @Test
     void aBareMachineAndOneThatThisClusterBeganAreTaken() throws Exception {
         assertInstanceOf(Probe.Satisfied.class, probe(BARE.formatted("")));
-        assertInstanceOf(Probe.Satisfied.class, probe(BARE.formatted("old.config=home\nold.unit=k3s active\nold.data=server\n")));
-        assertInstanceOf(Probe.Satisfied.class, probe(BARE.formatted("old.config=home\nold.name=node9\n")), "k3s has not run under that name");
+        assertInstanceOf(
+                Probe.Satisfied.class,
+                probe(BARE.formatted("old.config=home\nold.unit=k3s active\nold.data=server\n")));
+        assertInstanceOf(
+                Probe.Satisfied.class,
+                probe(BARE.formatted("old.config=home\nold.name=node9\n")),
+                "k3s has not run under that name");
     }
 
     private static Probe probe(String survey) throws Exception {
@@ -71,14 +82,24 @@ class FactsStepTest {
 
     /** Gives the one answer to whatever it is asked. */
     private static <T> T played(Class<T> port, Object answer) {
-        return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> answer));
+        return port.cast(Proxy.newProxyInstance(
+                port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> answer));
     }
 
     private static ClusterSpec spec() {
-        ClusterDraft draft = ClusterDraft.empty().withName("home")
-                .withNodes(List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "192.168.5.100-192.168.5.150", "192.168.5.200",
-                        "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
+        ClusterDraft draft = ClusterDraft.empty()
+                .withName("home")
+                .withNodes(
+                        List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "192.168.5.100-192.168.5.150",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
                 .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
         return Objects.requireNonNull(ClusterDrafts.check(draft).spec());
     }

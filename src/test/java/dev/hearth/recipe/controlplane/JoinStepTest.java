@@ -36,7 +36,9 @@ class JoinStepTest {
         world.members = List.of(Played.member("node3", true, true));
         assertInstanceOf(Probe.Satisfied.class, step(3).probe(world));
         world.members = List.of(Played.member("node3", true, false));
-        assertEquals("k3s active (x), Ready=True EtcdIsVoter=False", assertInstanceOf(Probe.Needed.class, step(3).probe(world)).why());
+        assertEquals(
+                "k3s active (x), Ready=True EtcdIsVoter=False",
+                assertInstanceOf(Probe.Needed.class, step(3).probe(world)).why());
         world.members = List.of(Played.member("node3", false, true));
         assertInstanceOf(Probe.Needed.class, step(3).probe(world));
         world.members = List.of(Played.member("node3", true, true));
@@ -46,7 +48,8 @@ class JoinStepTest {
 
     @Test
     void serversJoinOneAtATimeInThePlansOrder() {
-        assertTrue(step(2).info().locks().contains(Lock.CLUSTER_MEMBERSHIP) && step(3).info().locks().contains(Lock.CLUSTER_MEMBERSHIP));
+        assertTrue(step(2).info().locks().contains(Lock.CLUSTER_MEMBERSHIP)
+                && step(3).info().locks().contains(Lock.CLUSTER_MEMBERSHIP));
         assertTrue(step(3).info().edges().contains(Edge.settled(StepIds.join(nodes.get(1)), "learner")));
         assertTrue(step(3).info().edges().contains(Edge.hard(StepIds.VIP, "vip")));
     }
@@ -54,7 +57,9 @@ class JoinStepTest {
     @Test
     void aServerBeforeItThatDidNotBecomeAVoterHoldsItBack() throws Exception {
         world.failed.add(StepIds.join(nodes.get(1)));
-        assertEquals(StepIds.join(nodes.get(1)), assertThrows(UnmetException.class, () -> step(3).probe(world)).root());
+        assertEquals(
+                StepIds.join(nodes.get(1)),
+                assertThrows(UnmetException.class, () -> step(3).probe(world)).root());
         world.members = List.of(Played.member("node3", true, true));
         assertInstanceOf(Probe.Satisfied.class, step(3).probe(world), "what has joined has joined");
     }

@@ -50,15 +50,25 @@ class KubeVipStepTest {
         world.compared.put("ServiceAccount", ClusterApi.Applied.ABSENT);
         Probe.Impossible refused = assertInstanceOf(Probe.Impossible.class, step().probe(world));
         assertEquals(ProblemCode.OBJECT_FOREIGN, refused.problem().code());
-        assertTrue(String.valueOf(refused.problem().args().get("object")).contains("kube-vip"), refused.problem().args().toString());
+        assertTrue(
+                String.valueOf(refused.problem().args().get("object")).contains("kube-vip"),
+                refused.problem().args().toString());
     }
 
     @Test
     void whatIsAbsentIsMadeAndWhatDiffersIsADrift() throws Exception {
         world.compared.put("DaemonSet", ClusterApi.Applied.ABSENT);
-        assertEquals(List.of(Change.Verb.CREATE), assertInstanceOf(Probe.Needed.class, step().probe(world)).changes().stream().map(Change::verb).toList());
+        assertEquals(
+                List.of(Change.Verb.CREATE),
+                assertInstanceOf(Probe.Needed.class, step().probe(world)).changes().stream()
+                        .map(Change::verb)
+                        .toList());
         world.compared.put("DaemonSet", ClusterApi.Applied.DIFFERENT);
-        assertEquals(List.of(Change.Verb.CHANGE), assertInstanceOf(Probe.Drifted.class, step().probe(world)).repair().stream().map(Change::verb).toList());
+        assertEquals(
+                List.of(Change.Verb.CHANGE),
+                assertInstanceOf(Probe.Drifted.class, step().probe(world)).repair().stream()
+                        .map(Change::verb)
+                        .toList());
         world.compared.clear();
         assertInstanceOf(Probe.Satisfied.class, step().probe(world));
     }
@@ -68,10 +78,17 @@ class KubeVipStepTest {
     void anUpgradedKubeVipIsNotTakenBack() throws Exception {
         world.compared.put("DaemonSet", ClusterApi.Applied.DIFFERENT);
         for (String running : List.of("v1.0.0", "v0.9.9", "v1.0.1")) {
-            world.objects.put(KubeVip.manifests(Ipv4.of("192.168.5.200"), null, new Releases.KubeVip(running, "ghcr.io/kube-vip/kube-vip:" + running), KubeVipSettings.DEFAULT).getLast());
+            world.objects.put(KubeVip.manifests(
+                            Ipv4.of("192.168.5.200"),
+                            null,
+                            new Releases.KubeVip(running, "ghcr.io/kube-vip/kube-vip:" + running),
+                            KubeVipSettings.DEFAULT)
+                    .getLast());
             Probe found = step().probe(world);
             if (running.equals("v1.0.1")) {
-                assertEquals("runs v1.0.1, planned v1.0.0", assertInstanceOf(Probe.Satisfied.class, found).evidence());
+                assertEquals(
+                        "runs v1.0.1, planned v1.0.0",
+                        assertInstanceOf(Probe.Satisfied.class, found).evidence());
             } else {
                 assertInstanceOf(Probe.Drifted.class, found);
             }
@@ -81,7 +98,11 @@ class KubeVipStepTest {
     @Test
     void theFirstApplyRefusesAnAddressThatSomebodyHas() {
         world.answers.put("neighbour 192.168.5.200", "b8:27:eb:99:00:aa\n");
-        assertEquals(ProblemCode.VIP_TAKEN, assertThrows(ProblemException.class, () -> step().act(world)).problem().code());
+        assertEquals(
+                ProblemCode.VIP_TAKEN,
+                assertThrows(ProblemException.class, () -> step().act(world))
+                        .problem()
+                        .code());
         assertEquals(List.of(), world.applied);
     }
 
@@ -113,14 +134,19 @@ class KubeVipStepTest {
     void aNewAddressIsAskedForThoughKubeVipStands() throws Exception {
         stands("192.168.5.199", "eth0");
         world.answers.put("neighbour 192.168.5.200", "b8:27:eb:99:00:aa\n");
-        assertEquals(ProblemCode.VIP_TAKEN, assertThrows(ProblemException.class, () -> step().act(world)).problem().code());
+        assertEquals(
+                ProblemCode.VIP_TAKEN,
+                assertThrows(ProblemException.class, () -> step().act(world))
+                        .problem()
+                        .code());
         assertEquals(List.of(), world.applied);
     }
 
     /** kube-vip takes the interface of the default route when it starts and none is named. */
     @ParameterizedTest
     @CsvSource({"eth0,eth0,", "eth0,wlan0,eth0", "enp1s0,enp1s0,"})
-    void aNewClusterNamesTheInterfaceOnlyWhereTheDefaultRouteIsAnother(String third, String route, @Nullable String named) throws Exception {
+    void aNewClusterNamesTheInterfaceOnlyWhereTheDefaultRouteIsAnother(
+            String third, String route, @Nullable String named) throws Exception {
         world.facts(1, "net.route=default 192.168.5.1 eth0\n").facts(2, "net.route=default 192.168.5.1 eth0\n");
         third(third, "net.route=default 192.168.5.1 " + route + "\n");
         assertEquals(named, applied());
@@ -129,7 +155,8 @@ class KubeVipStepTest {
     /** Another one would end kube-vip on all servers, for a server that joins. */
     @ParameterizedTest
     @CsvSource({"eth0,eth0,eth0,eth0", "eth0,enp1s0,enp1s0,", ",eth0,eth0,", ",enp1s0,enp1s0,", ",eth0,wlan0,eth0"})
-    void whatStandsIsKeptAsLongAsItFits(@Nullable String there, String third, String route, @Nullable String named) throws Exception {
+    void whatStandsIsKeptAsLongAsItFits(@Nullable String there, String third, String route, @Nullable String named)
+            throws Exception {
         stands("192.168.5.200", there);
         world.facts(1, "net.route=default 192.168.5.1 eth0\n").facts(2, "net.route=default 192.168.5.1 eth0\n");
         third(third, "net.route=default 192.168.5.1 " + route + "\n");
@@ -140,14 +167,21 @@ class KubeVipStepTest {
     @Test
     void onlyTheFirstDefaultRouteCounts() throws Exception {
         stands("192.168.5.200", null);
-        world.facts(1, "net.route=default 192.168.5.1 eth0\n").facts(2, "net.route=default 192.168.5.1 eth0\nnet.route=default 192.168.5.1 wlan0\n").facts(3, "");
+        world.facts(1, "net.route=default 192.168.5.1 eth0\n")
+                .facts(2, "net.route=default 192.168.5.1 eth0\nnet.route=default 192.168.5.1 wlan0\n")
+                .facts(3, "");
         assertNull(applied());
         world.facts(2, "net.route=default 192.168.5.1 wlan0\nnet.route=default 192.168.5.1 eth0\n");
         assertEquals("eth0", applied());
     }
 
     private void third(String networkInterface, String lines) throws Exception {
-        world.with(Keys.facts("node3"), NodeFacts.parse("node3", "survey=1\nos.machine=x86_64\nnet.address=" + networkInterface + " 192.168.5.13/24 static\n" + lines + "end=ok\n"));
+        world.with(
+                Keys.facts("node3"),
+                NodeFacts.parse(
+                        "node3",
+                        "survey=1\nos.machine=x86_64\nnet.address=" + networkInterface + " 192.168.5.13/24 static\n"
+                                + lines + "end=ok\n"));
     }
 
     /** An election must be over before the lease is. */
@@ -165,12 +199,15 @@ class KubeVipStepTest {
 
     private @Nullable String applied(String setting) throws Exception {
         step().act(world);
-        LiveObject container = new LiveObject(LiveKubeVip.DAEMON_SET, Documents.content(world.manifests.getLast())).items("spec", "template", "spec", "containers").getFirst();
+        LiveObject container = new LiveObject(LiveKubeVip.DAEMON_SET, Documents.content(world.manifests.getLast()))
+                .items("spec", "template", "spec", "containers")
+                .getFirst();
         return LiveKubeVip.setting(container, setting).orElse(null);
     }
 
     private void stands(String vip, @Nullable String networkInterface) {
-        world.objects.put(KubeVip.manifests(Ipv4.of(vip), networkInterface, RELEASE, KubeVipSettings.DEFAULT).getLast());
+        world.objects.put(KubeVip.manifests(Ipv4.of(vip), networkInterface, RELEASE, KubeVipSettings.DEFAULT)
+                .getLast());
     }
 
     /** Each question there is three seconds of silence, and this step has seven. */
@@ -196,7 +233,11 @@ class KubeVipStepTest {
         assertInstanceOf(Probe.Satisfied.class, step().probe(world));
         world.silent.add("192.168.5.12");
         world.silent.add("192.168.5.13");
-        assertEquals(ProblemCode.API_UNREACHABLE, assertThrows(ProblemException.class, () -> step().probe(world)).problem().code());
+        assertEquals(
+                ProblemCode.API_UNREACHABLE,
+                assertThrows(ProblemException.class, () -> step().probe(world))
+                        .problem()
+                        .code());
         assertFalse(world.applied.contains("DaemonSet"));
     }
 }

@@ -16,9 +16,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PrepareStepTest {
-    private static final String HIGH = "os.sysctl=fs.inotify.max_user_instances 1024\nos.sysctl=fs.inotify.max_user_watches 1000000\n";
+    private static final String HIGH =
+            "os.sysctl=fs.inotify.max_user_instances 1024\nos.sysctl=fs.inotify.max_user_watches 1000000\n";
     private static final String LOW = HIGH.replace("1024", "128");
-    private static final String FILE = "# Written by Hearth: limits for many pods\nfs.inotify.max_user_instances = 512\n";
+    private static final String FILE =
+            "# Written by Hearth: limits for many pods\nfs.inotify.max_user_instances = 512\n";
     private final Played world = new Played();
     private final NodeSpec node1 = Played.spec().nodes().getFirst();
 
@@ -32,7 +34,9 @@ class PrepareStepTest {
     }
 
     private List<String> changes(boolean mirrored) throws Exception {
-        return assertInstanceOf(Probe.Needed.class, step(mirrored).probe(world)).changes().stream().map(Change::subject).toList();
+        return assertInstanceOf(Probe.Needed.class, step(mirrored).probe(world)).changes().stream()
+                .map(Change::subject)
+                .toList();
     }
 
     @Test
@@ -57,7 +61,10 @@ class PrepareStepTest {
     @Test
     void mirrorsThatThePlanHasNoMoreAreTakenOutAndThoseOfOthersStay() throws Exception {
         assertInstanceOf(Probe.Satisfied.class, step(false).probe(world));
-        world.answers.put("read-file " + K3sPaths.REGISTRIES, RegistriesFile.render(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.1:5000")))).revealText());
+        world.answers.put(
+                "read-file " + K3sPaths.REGISTRIES,
+                RegistriesFile.render(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.1:5000"))))
+                        .revealText());
         assertInstanceOf(Probe.Satisfied.class, step(true).probe(world), "they are another step's");
         assertEquals(List.of(K3sPaths.REGISTRIES), changes(false));
         step(false).act(world);
@@ -69,6 +76,8 @@ class PrepareStepTest {
     }
 
     private List<String> acts() {
-        return world.asked.stream().filter(asked -> !asked.contains("read-file")).toList();
+        return world.asked.stream()
+                .filter(asked -> !asked.contains("read-file"))
+                .toList();
     }
 }

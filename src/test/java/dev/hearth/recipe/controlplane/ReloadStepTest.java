@@ -18,9 +18,10 @@ import org.junit.jupiter.api.Test;
 
 /** What tells that k3s runs with something else than its files say. */
 class ReloadStepTest {
-    private static final String RIGHT = "\"server\",\"--node-name\",\"node1\",\"--node-ip\",\"192.168.5.11\",\"--flannel-iface\",\"eth0\",\"--write-kubeconfig-mode\",\"0600\","
-            + "\"--tls-san\",\"192.168.5.200\",\"--tls-san\",\"192.168.5.11,192.168.5.99\",\"--disable\",\"traefik\",\"--disable\",\"servicelb\","
-            + "\"--etcd-arg\",\"heartbeat-interval=100\",\"--etcd-arg\",\"election-timeout=1000\",\"--cluster-init\",\"true\",\"--token\",\"********\"";
+    private static final String RIGHT =
+            "\"server\",\"--node-name\",\"node1\",\"--node-ip\",\"192.168.5.11\",\"--flannel-iface\",\"eth0\",\"--write-kubeconfig-mode\",\"0600\","
+                    + "\"--tls-san\",\"192.168.5.200\",\"--tls-san\",\"192.168.5.11,192.168.5.99\",\"--disable\",\"traefik\",\"--disable\",\"servicelb\","
+                    + "\"--etcd-arg\",\"heartbeat-interval=100\",\"--etcd-arg\",\"election-timeout=1000\",\"--cluster-init\",\"true\",\"--token\",\"********\"";
     private final Played world = new Played();
     private final NodeSpec node1 = Played.spec().nodes().getFirst();
 
@@ -33,13 +34,25 @@ class ReloadStepTest {
     }
 
     private void process(String more) {
-        world.answers.put("k3s-process k3s", "survey=1\nstarted=1000\nwritten=900 /etc/rancher/k3s/config.yaml\n" + more
-                + "exec={ path=/usr/local/bin/k3s ; argv[]=/usr/local/bin/k3s server ; ignore_errors=no }\nunit=/etc/systemd/system/k3s.service\nend=ok\n");
+        world.answers.put(
+                "k3s-process k3s",
+                "survey=1\nstarted=1000\nwritten=900 /etc/rancher/k3s/config.yaml\n" + more
+                        + "exec={ path=/usr/local/bin/k3s ; argv[]=/usr/local/bin/k3s server ; ignore_errors=no }\nunit=/etc/systemd/system/k3s.service\nend=ok\n");
     }
 
     private void arguments(String json) {
         ObjectRef ref = new ObjectRef("v1", "Node", "", "node1");
-        world.objects.objects.put(ref, new LiveObject(ref, Map.of("metadata", Map.of("name", "node1", "annotations", json.isEmpty() ? Map.of() : Map.of("k3s.io/node-args", "[" + json + "]")))));
+        world.objects.objects.put(
+                ref,
+                new LiveObject(
+                        ref,
+                        Map.of(
+                                "metadata",
+                                Map.of(
+                                        "name",
+                                        "node1",
+                                        "annotations",
+                                        json.isEmpty() ? Map.of() : Map.of("k3s.io/node-args", "[" + json + "]")))));
     }
 
     private Probe probe() throws Exception {
@@ -54,9 +67,13 @@ class ReloadStepTest {
     @Test
     void aFlagMoreOrLessIsADrift() throws Exception {
         arguments(RIGHT + ",\"--disable-network-policy\",\"true\"");
-        assertEquals("runs with another disable-network-policy", assertInstanceOf(Probe.Drifted.class, probe()).why());
+        assertEquals(
+                "runs with another disable-network-policy",
+                assertInstanceOf(Probe.Drifted.class, probe()).why());
         arguments(RIGHT.replace(",\"--disable\",\"servicelb\"", ""));
-        assertEquals("runs with another disable", assertInstanceOf(Probe.Drifted.class, probe()).why());
+        assertEquals(
+                "runs with another disable",
+                assertInstanceOf(Probe.Drifted.class, probe()).why());
     }
 
     @Test
@@ -64,13 +81,17 @@ class ReloadStepTest {
         arguments("");
         assertInstanceOf(Probe.Satisfied.class, probe());
         process("written=1001 /etc/rancher/k3s/config.yaml\n");
-        assertEquals("/etc/rancher/k3s/config.yaml is newer than the process", assertInstanceOf(Probe.Drifted.class, probe()).why());
+        assertEquals(
+                "/etc/rancher/k3s/config.yaml is newer than the process",
+                assertInstanceOf(Probe.Drifted.class, probe()).why());
     }
 
     @Test
     void aCertificateWithoutTheSharedAddressIsADrift() throws Exception {
         world.vip = Optional.of(new Network.ApiAnswer(true, List.of("192.168.5.11"), Played.CA));
-        assertEquals("certificate without 192.168.5.200", assertInstanceOf(Probe.Drifted.class, probe()).why());
+        assertEquals(
+                "certificate without 192.168.5.200",
+                assertInstanceOf(Probe.Drifted.class, probe()).why());
     }
 
     @Test
@@ -85,8 +106,15 @@ class ReloadStepTest {
         world.answers.put("read-file " + path, "# mine\ndisable:\n  - traefik\n");
         Probe.Impossible named = assertInstanceOf(Probe.Impossible.class, probe());
         assertEquals(ProblemCode.K3S_SETTING_FOREIGN, named.problem().code());
-        assertEquals(Map.of("node", "node1", "place", path + ":2", "found", "disable"), named.problem().args());
+        assertEquals(
+                Map.of("node", "node1", "place", path + ":2", "found", "disable"),
+                named.problem().args());
         process("env=/root/other.yaml\n");
-        assertEquals("K3S_CONFIG_FILE=/root/other.yaml", assertInstanceOf(Probe.Impossible.class, probe()).problem().args().get("found"));
+        assertEquals(
+                "K3S_CONFIG_FILE=/root/other.yaml",
+                assertInstanceOf(Probe.Impossible.class, probe())
+                        .problem()
+                        .args()
+                        .get("found"));
     }
 }

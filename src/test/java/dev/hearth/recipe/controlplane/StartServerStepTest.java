@@ -32,7 +32,9 @@ class StartServerStepTest {
     void membersThatWereAllStoppedStartTogether() throws Exception {
         assertEquals(List.of("node1", "node2", "node3"), starting());
         step.act(world);
-        assertEquals(List.of("node1 start-unit k3s", "node2 start-unit k3s", "node3 start-unit k3s"), world.asked.stream().filter(each -> each.contains("start-unit")).toList());
+        assertEquals(
+                List.of("node1 start-unit k3s", "node2 start-unit k3s", "node3 start-unit k3s"),
+                world.asked.stream().filter(each -> each.contains("start-unit")).toList());
     }
 
     @Test
@@ -43,7 +45,10 @@ class StartServerStepTest {
         world.silent.add("192.168.5.11");
         assertEquals(List.of("node2", "node3"), starting());
         world.silent.clear();
-        assertInstanceOf(Probe.Satisfied.class, step.probe(world), "its API is ready: what the others have may be of before a restore");
+        assertInstanceOf(
+                Probe.Satisfied.class,
+                step.probe(world),
+                "its API is ready: what the others have may be of before a restore");
     }
 
     @Test
@@ -54,9 +59,12 @@ class StartServerStepTest {
 
     @Test
     void aServerThatCannotBeLookedAtCountsAsAMemberThatIsAway() throws Exception {
-        Played two = new Played().facts(1, "old.unit=k3s inactive\n" + MEMBER).facts(2, "old.unit=k3s inactive\n" + MEMBER);
+        Played two =
+                new Played().facts(1, "old.unit=k3s inactive\n" + MEMBER).facts(2, "old.unit=k3s inactive\n" + MEMBER);
         two.answers.put("unit-state k3s", Played.unit("inactive"));
-        assertEquals(List.of("node1", "node2"), starting(new StartServerStep(Played.spec(), PracticeReleases.ANY, two.ports()), two));
+        assertEquals(
+                List.of("node1", "node2"),
+                starting(new StartServerStep(Played.spec(), PracticeReleases.ANY, two.ports()), two));
     }
 
     /** Else a first run that is cut off could not go on: its own servers would seem to be another cluster's. */
@@ -84,6 +92,8 @@ class StartServerStepTest {
     }
 
     private static List<String> starting(StartServerStep step, Played world) throws Exception {
-        return assertInstanceOf(Probe.Needed.class, step.probe(world)).changes().stream().map(Change::place).toList();
+        return assertInstanceOf(Probe.Needed.class, step.probe(world)).changes().stream()
+                .map(Change::place)
+                .toList();
     }
 }

@@ -29,18 +29,24 @@ class UploadK3sStepTest {
     }
 
     private UploadK3sStep step() {
-        Releases.K3s k3s = new Releases.K3s("v1.36.3+k3s1", new Download("k3s install script", "https://get.k3s.io", null, null),
-                Map.of(Arch.AMD64, new Download("k3s", "https://github.com/k3s-io/k3s", null, null)), Map.of());
+        Releases.K3s k3s = new Releases.K3s(
+                "v1.36.3+k3s1",
+                new Download("k3s install script", "https://get.k3s.io", null, null),
+                Map.of(Arch.AMD64, new Download("k3s", "https://github.com/k3s-io/k3s", null, null)),
+                Map.of());
         return new UploadK3sStep(Played.spec(), node1, k3s, world.ports());
     }
 
     private void there(String stamp) throws Exception {
         world.facts(1, "id.machine=m1\nold.k3s-file=" + stamp + "\n")
-                .with(Keys.binary(Arch.AMD64), new Artifacts.Fetched(Path.of("k3s"), PLANNED, 175_000_000, Artifacts.Provenance.PUBLISHED));
+                .with(
+                        Keys.binary(Arch.AMD64),
+                        new Artifacts.Fetched(Path.of("k3s"), PLANNED, 175_000_000, Artifacts.Provenance.PUBLISHED));
     }
 
     private List<String> sumsRead() {
-        List<String> read = world.asked.stream().filter(("node1 " + SUM)::equals).toList();
+        List<String> read =
+                world.asked.stream().filter(("node1 " + SUM)::equals).toList();
         world.asked.clear();
         return read;
     }
@@ -64,7 +70,11 @@ class UploadK3sStepTest {
         world.acted = true;
         step().act(world);
         assertInstanceOf(Probe.Satisfied.class, probe());
-        assertEquals(List.of("node1 upload /usr/local/bin/k3s"), world.asked.stream().filter(asked -> !asked.contains("stamp-file")).toList());
+        assertEquals(
+                List.of("node1 upload /usr/local/bin/k3s"),
+                world.asked.stream()
+                        .filter(asked -> !asked.contains("stamp-file"))
+                        .toList());
         world.answers.put("stamp-file /usr/local/bin/k3s", "1 9 3 written-to\n");
         assertInstanceOf(Probe.Needed.class, probe());
     }
@@ -92,7 +102,9 @@ class UploadK3sStepTest {
         there("1 2 3 before\nold.data=server");
         world.answers.put(SUM, OTHER + "\n");
         world.answers.put("k3s-version /usr/local/bin/k3s", "v1.35.9+k3s1\n");
-        assertEquals("k3s v1.35.9+k3s1, planned v1.36.3+k3s1", assertInstanceOf(Probe.Satisfied.class, probe()).evidence());
+        assertEquals(
+                "k3s v1.35.9+k3s1, planned v1.36.3+k3s1",
+                assertInstanceOf(Probe.Satisfied.class, probe()).evidence());
         world.answers.put("k3s-version /usr/local/bin/k3s", "v1.36.3+k3s1\n");
         assertInstanceOf(Probe.Needed.class, probe(), "the same version, and not its file");
     }
@@ -102,7 +114,11 @@ class UploadK3sStepTest {
         there("1 2 3 before\nold.data=server");
         world.answers.put(SUM, PLANNED + "\n");
         assertInstanceOf(Probe.Satisfied.class, probe());
-        assertEquals(List.of(), world.asked.stream().filter(asked -> asked.contains("k3s-version")).toList());
+        assertEquals(
+                List.of(),
+                world.asked.stream()
+                        .filter(asked -> asked.contains("k3s-version"))
+                        .toList());
     }
 
     /** Its sum would be asked of the release, which may be out of reach. */

@@ -19,7 +19,8 @@ class VerifyStepTest {
     private final VerifyStep step = new VerifyStep(Played.spec(), List.of(), world.ports());
 
     private static NodeStatus node(String name, String disk) {
-        return new NodeStatus(name, Map.of("Ready", "True", "EtcdIsVoter", "True", "DiskPressure", disk), List.of(), "v1", Map.of());
+        return new NodeStatus(
+                name, Map.of("Ready", "True", "EtcdIsVoter", "True", "DiskPressure", disk), List.of(), "v1", Map.of());
     }
 
     @Test
@@ -29,7 +30,9 @@ class VerifyStepTest {
         world.members = List.of(node("node1", "False"), node("node2", "False"), node("node3", "False"));
         assertInstanceOf(Probe.Needed.class, step.probe(world), "kube-vip is absent");
         world.daemonSet = true;
-        assertEquals("3 Ready, 3 voters, VIP 192.168.5.200 on node1", assertInstanceOf(Probe.Satisfied.class, step.probe(world)).evidence());
+        assertEquals(
+                "3 Ready, 3 voters, VIP 192.168.5.200 on node1",
+                assertInstanceOf(Probe.Satisfied.class, step.probe(world)).evidence());
     }
 
     @Test
@@ -38,8 +41,11 @@ class VerifyStepTest {
         world.members = List.of(node("node1", "False"), node("node2", "False"), Played.member("node3", false, true));
         assertInstanceOf(Probe.Needed.class, step.probe(world));
         world.with(Keys.BEFORE, new Members(world.members, Set.of(), "node9"));
-        assertEquals("2 Ready, 3 voters, VIP 192.168.5.200 on node1; away as before: node3", assertInstanceOf(Probe.Satisfied.class, step.probe(world)).evidence());
-        world.members = List.of(node("node1", "False"), Played.member("node2", false, true), Played.member("node3", false, true));
+        assertEquals(
+                "2 Ready, 3 voters, VIP 192.168.5.200 on node1; away as before: node3",
+                assertInstanceOf(Probe.Satisfied.class, step.probe(world)).evidence());
+        world.members = List.of(
+                node("node1", "False"), Played.member("node2", false, true), Played.member("node3", false, true));
         assertInstanceOf(Probe.Needed.class, step.probe(world));
     }
 
@@ -48,7 +54,9 @@ class VerifyStepTest {
         world.members = List.of(node("node1", "False"), node("node2", "True"), node("node3", "False"));
         Probe.Hindered hindered = assertInstanceOf(Probe.Hindered.class, step.probe(world));
         assertEquals(ProblemCode.NODE_PRESSURE, hindered.suspect().code());
-        assertEquals(Map.of("node", "node2", "pressure", "DiskPressure"), hindered.suspect().args());
+        assertEquals(
+                Map.of("node", "node2", "pressure", "DiskPressure"),
+                hindered.suspect().args());
         world.daemonSet = true;
         assertInstanceOf(Probe.Satisfied.class, step.probe(world), "what is whole is whole");
     }

@@ -43,17 +43,27 @@ class VipStepTest {
     @Test
     void aSilentVipIsToldByWhatKeepsKubeVipFromRunning() throws Exception {
         object("apps/v1", "DaemonSet", "kube-vip-ds", "spec: {selector: {matchLabels: {app: kube-vip}}}");
-        object("v1", "Pod", "kube-vip-ds-x", "spec: {nodeName: node1}\nstatus: {containerStatuses: [{name: kube-vip, image: ghcr.io/kube-vip/kube-vip, "
-                + "state: {waiting: {reason: ErrImagePull, message: 429 Too Many Requests}}}]}");
-        Probe.Hindered found = assertInstanceOf(Probe.Hindered.class, new VipStep(Played.spec(), world.ports()).probe(world));
+        object(
+                "v1",
+                "Pod",
+                "kube-vip-ds-x",
+                "spec: {nodeName: node1}\nstatus: {containerStatuses: [{name: kube-vip, image: ghcr.io/kube-vip/kube-vip, "
+                        + "state: {waiting: {reason: ErrImagePull, message: 429 Too Many Requests}}}]}");
+        Probe.Hindered found =
+                assertInstanceOf(Probe.Hindered.class, new VipStep(Played.spec(), world.ports()).probe(world));
         assertEquals(ProblemCode.IMAGE_RATE_LIMITED, found.suspect().code());
         assertEquals("192.168.5.200 silent, lease node1, ErrImagePull ghcr.io/kube-vip/kube-vip", found.why());
     }
 
     private void object(String version, String kind, String name, String rest) {
         ObjectRef ref = new ObjectRef(version, kind, "kube-system", name);
-        world.objects.objects.put(ref, new LiveObject(ref, Documents.parse(
-                "metadata: {name: %s, namespace: kube-system, labels: {app: kube-vip}}\n%s\n".formatted(name, rest)).getFirst()));
+        world.objects.objects.put(
+                ref,
+                new LiveObject(
+                        ref,
+                        Documents.parse("metadata: {name: %s, namespace: kube-system, labels: {app: kube-vip}}\n%s\n"
+                                        .formatted(name, rest))
+                                .getFirst()));
     }
 
     @Test

@@ -46,29 +46,50 @@ class AddressPoolsStepTest {
         assertEquals(ProblemCode.POOL_ADDRESS_TAKEN, refused());
         announces("192.168.5.201-192.168.5.201");
         step().act(world);
-        assertEquals(Set.copyOf(MetalLb.pools(spec.addresses())), Set.copyOf(world.applied), "side by side, in any order");
+        assertEquals(
+                Set.copyOf(MetalLb.pools(spec.addresses())), Set.copyOf(world.applied), "side by side, in any order");
     }
 
     @Test
     void aMachineOfTheClusterIsNoStranger() throws Exception {
         announces("192.168.5.210-192.168.5.210");
-        world.outputs = world.outputs.with(Keys.facts("node1"), NodeFacts.parse("node1", "survey=1\nnet.link=eth0 " + MAC + " 1500\nend=ok\n"));
+        world.outputs = world.outputs.with(
+                Keys.facts("node1"), NodeFacts.parse("node1", "survey=1\nnet.link=eth0 " + MAC + " 1500\nend=ok\n"));
         step().act(world);
-        assertEquals(Set.copyOf(MetalLb.pools(spec.addresses())), Set.copyOf(world.applied), "side by side, in any order");
+        assertEquals(
+                Set.copyOf(MetalLb.pools(spec.addresses())), Set.copyOf(world.applied), "side by side, in any order");
     }
 
     private void announces(String range) {
-        world.put(Documents.manifest(Documents.parse("apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: {name: traefik, namespace: metallb-system}\nspec: {addresses: [" + range + "]}\n").getFirst()));
+        world.put(Documents.manifest(Documents.parse(
+                        "apiVersion: metallb.io/v1beta1\nkind: IPAddressPool\nmetadata: {name: traefik, namespace: metallb-system}\nspec: {addresses: ["
+                                + range + "]}\n")
+                .getFirst()));
     }
 
     private ProblemCode refused() {
-        return assertThrows(ProblemException.class, () -> step().act(world)).problem().code();
+        return assertThrows(ProblemException.class, () -> step().act(world))
+                .problem()
+                .code();
     }
 
     private AddressPoolsStep step() {
         RemoteHost host = port(RemoteHost.class, (name, arguments) -> new CommandResult(0, MAC + "\n", ""));
         Ports all = world.ports();
-        Ports ports = new Ports(port(RemoteHosts.class, (name, arguments) -> host), all.apis(), all.artifacts(), all.network(), all.kubeconfigs(), all.kubeconfig());
-        return new AddressPoolsStep(new ApplyStep(NodeStepInfo.onCluster(PlatformIds.ADDRESS_POOLS, "metallb", Patience.none(""), List.of()), context -> MetalLb.pools(spec.addresses()), spec, ports), spec, ports);
+        Ports ports = new Ports(
+                port(RemoteHosts.class, (name, arguments) -> host),
+                all.apis(),
+                all.artifacts(),
+                all.network(),
+                all.kubeconfigs(),
+                all.kubeconfig());
+        return new AddressPoolsStep(
+                new ApplyStep(
+                        NodeStepInfo.onCluster(PlatformIds.ADDRESS_POOLS, "metallb", Patience.none(""), List.of()),
+                        context -> MetalLb.pools(spec.addresses()),
+                        spec,
+                        ports),
+                spec,
+                ports);
     }
 }

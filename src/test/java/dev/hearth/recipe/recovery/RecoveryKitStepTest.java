@@ -57,14 +57,18 @@ class RecoveryKitStepTest {
     void aKitIsWrittenOnceAndProvedAtEveryLook() throws Exception {
         Files.writeString(folder.resolve("draft.yaml"), "name: home\n");
         Step step = step("USB stick");
-        assertEquals("absent", assertInstanceOf(Probe.Needed.class, step.probe(cluster)).why());
+        assertEquals(
+                "absent",
+                assertInstanceOf(Probe.Needed.class, step.probe(cluster)).why());
         assertTrue(step.prepares(), "another computer may have written it");
         step.act(cluster);
         assertFalse(step.prepares(), "here it would be missed");
         Probe.Satisfied proved = assertInstanceOf(Probe.Satisfied.class, step.probe(cluster));
         assertEquals("1/1 sealing keys open a test value, copy at USB stick", proved.evidence());
         Map<String, Secret> kit = kit();
-        assertEquals(List.of(Kit.INSTRUCTIONS, Kit.PLAN, Kit.SEALING_KEYS, Kit.TOKEN), kit.keySet().stream().sorted().toList());
+        assertEquals(
+                List.of(Kit.INSTRUCTIONS, Kit.PLAN, Kit.SEALING_KEYS, Kit.TOKEN),
+                kit.keySet().stream().sorted().toList());
         assertEquals(PlayedCluster.TOKEN, kit.get(Kit.TOKEN));
         assertEquals(Secret.of("name: home\n"), kit.get(Kit.PLAN));
         String page = Objects.requireNonNull(kit.get(Kit.INSTRUCTIONS)).revealText();
@@ -90,14 +94,18 @@ class RecoveryKitStepTest {
         step.act(cluster);
         Manifest renewed = SealedSecrets.key(TestKeys.newer());
         cluster.put(renewed);
-        assertEquals("stale: sealing keys 1/2", assertInstanceOf(Probe.Drifted.class, step.probe(cluster)).why());
+        assertEquals(
+                "stale: sealing keys 1/2",
+                assertInstanceOf(Probe.Drifted.class, step.probe(cluster)).why());
         step.act(cluster);
         assertInstanceOf(Probe.Satisfied.class, step.probe(cluster));
         cluster.objects.remove(renewed.ref());
         assertInstanceOf(Probe.Satisfied.class, step.probe(cluster));
         step.act(cluster);
         assertEquals(2, objects(Kit.SEALING_KEYS).size(), "what the cluster lost is kept");
-        assertTrue(Objects.requireNonNull(kit().get(Kit.SEALING_KEYS)).revealText().contains("\nkind: \"List\"\n"), "kubeseal takes no file of several documents");
+        assertTrue(
+                Objects.requireNonNull(kit().get(Kit.SEALING_KEYS)).revealText().contains("\nkind: \"List\"\n"),
+                "kubeseal takes no file of several documents");
     }
 
     @Test
@@ -105,7 +113,10 @@ class RecoveryKitStepTest {
         Step step = step("desk");
         step.act(cluster);
         SealingKey key = TestKeys.newer();
-        cluster.put(SealedSecrets.secret(new ObjectRef("v1", "Secret", "sealed-secrets", "moved"), "kubernetes.io/tls", ACTIVE,
+        cluster.put(SealedSecrets.secret(
+                new ObjectRef("v1", "Secret", "sealed-secrets", "moved"),
+                "kubernetes.io/tls",
+                ACTIVE,
                 Map.of("tls.crt", Secret.of(key.certificate().pem()), "tls.key", key.privateKey())));
         assertInstanceOf(Probe.Drifted.class, step.probe(cluster));
     }
@@ -115,9 +126,12 @@ class RecoveryKitStepTest {
         Step step = step("desk");
         step.act(cluster);
         Map<String, Secret> broken = new java.util.HashMap<>(kit());
-        broken.put(Kit.SEALING_KEYS, Secret.of(SealedSecrets.key(TestKeys.newer()).yaml()));
+        broken.put(
+                Kit.SEALING_KEYS, Secret.of(SealedSecrets.key(TestKeys.newer()).yaml()));
         cluster.kits.put(FILE, broken);
-        assertEquals("stale: sealing keys 0/1", assertInstanceOf(Probe.Drifted.class, step.probe(cluster)).why());
+        assertEquals(
+                "stale: sealing keys 0/1",
+                assertInstanceOf(Probe.Drifted.class, step.probe(cluster)).why());
         broken.put(Kit.SEALING_KEYS, Secret.of("- canary: ["));
         assertEquals(ProblemCode.KIT_DAMAGED, refused(step));
     }
@@ -131,11 +145,16 @@ class RecoveryKitStepTest {
                 metadata: {name: letsencrypt-production}
                 spec: {acme: {privateKeySecretRef: {name: production-account}}}
                 """).getFirst()));
-        assertInstanceOf(Probe.Satisfied.class, complete().probe(cluster), "an account that is not made yet is nothing to wait for");
+        assertInstanceOf(
+                Probe.Satisfied.class,
+                complete().probe(cluster),
+                "an account that is not made yet is nothing to wait for");
         ObjectRef account = new ObjectRef("v1", "Secret", "cert-manager", "production-account");
         cluster.put(SealedSecrets.secret(account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account"))));
         assertInstanceOf(Probe.Satisfied.class, step("desk").probe(cluster));
-        assertEquals("stale: issuers.yaml", assertInstanceOf(Probe.Drifted.class, complete().probe(cluster)).why());
+        assertEquals(
+                "stale: issuers.yaml",
+                assertInstanceOf(Probe.Drifted.class, complete().probe(cluster)).why());
         complete().act(cluster);
         assertInstanceOf(Probe.Satisfied.class, complete().probe(cluster));
         step("desk").act(cluster);
@@ -147,10 +166,18 @@ class RecoveryKitStepTest {
     void theHomesOwnAuthorityIsInTheCompleteKit() throws Exception {
         step("desk").act(cluster);
         PrivateAuthority.manifests("home").forEach(cluster::put);
-        cluster.put(SealedSecrets.secret(PrivateAuthority.SECRET, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary authority"))));
-        assertEquals("stale: issuers.yaml", assertInstanceOf(Probe.Drifted.class, complete().probe(cluster)).why());
+        cluster.put(SealedSecrets.secret(
+                PrivateAuthority.SECRET,
+                "kubernetes.io/tls",
+                Map.of(),
+                Map.of("tls.key", Secret.of("canary authority"))));
+        assertEquals(
+                "stale: issuers.yaml",
+                assertInstanceOf(Probe.Drifted.class, complete().probe(cluster)).why());
         complete().act(cluster);
-        assertEquals(List.of(PrivateAuthority.SECRET), objects(Kit.ISSUERS).stream().map(Manifest::ref).toList());
+        assertEquals(
+                List.of(PrivateAuthority.SECRET),
+                objects(Kit.ISSUERS).stream().map(Manifest::ref).toList());
 
         // One of the owner's that renews itself, as for webhooks.
         cluster.put(Documents.manifest(Documents.parse("""
@@ -159,7 +186,11 @@ class RecoveryKitStepTest {
                 metadata: {name: webhooks, namespace: shop}
                 spec: {ca: {secretName: webhook-ca}}
                 """).getFirst()));
-        cluster.put(SealedSecrets.secret(new ObjectRef("v1", "Secret", "shop", "webhook-ca"), "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary of this month"))));
+        cluster.put(SealedSecrets.secret(
+                new ObjectRef("v1", "Secret", "shop", "webhook-ca"),
+                "kubernetes.io/tls",
+                Map.of(),
+                Map.of("tls.key", Secret.of("canary of this month"))));
         assertInstanceOf(Probe.Satisfied.class, complete().probe(cluster));
     }
 
@@ -169,17 +200,24 @@ class RecoveryKitStepTest {
         cluster.put(certificate("hearth-ca", "canary of our own"));
         assertInstanceOf(Probe.Satisfied.class, complete().probe(cluster), "who has the authority needs no copy");
         cluster.put(certificate(AcmeIssuers.PRODUCTION.name(), "canary first"));
-        assertEquals("stale: certificate.yaml", assertInstanceOf(Probe.Drifted.class, complete().probe(cluster)).why());
+        assertEquals(
+                "stale: certificate.yaml",
+                assertInstanceOf(Probe.Drifted.class, complete().probe(cluster)).why());
         complete().act(cluster);
-        assertEquals(AcmeIssuers.PRODUCTION.name(), Documents.at(Documents.content(objects(Kit.CERTIFICATE).getFirst()), "metadata", "annotations").get(CertManager.ISSUER_NAME),
+        assertEquals(
+                AcmeIssuers.PRODUCTION.name(),
+                Documents.at(Documents.content(objects(Kit.CERTIFICATE).getFirst()), "metadata", "annotations")
+                        .get(CertManager.ISSUER_NAME),
                 "cert-manager goes by it");
         cluster.put(certificate(AcmeIssuers.PRODUCTION.name(), "canary renewed"));
         assertInstanceOf(Probe.Satisfied.class, complete().probe(cluster));
     }
 
     private static Manifest certificate(String issuer, String key) {
-        Map<String, Object> secret = Documents.content(SealedSecrets.secret(Traefik.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of(key))));
-        Documents.at(secret, "metadata", "annotations").putAll(Map.of(CertManager.ISSUER_NAME, issuer, "example.com/other", "not ours"));
+        Map<String, Object> secret = Documents.content(SealedSecrets.secret(
+                Traefik.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of(key))));
+        Documents.at(secret, "metadata", "annotations")
+                .putAll(Map.of(CertManager.ISSUER_NAME, issuer, "example.com/other", "not ours"));
         return Documents.manifest(secret);
     }
 
@@ -187,9 +225,18 @@ class RecoveryKitStepTest {
     @Test
     void anAccountThatTheClusterHasNotYetStaysInTheKit() throws Exception {
         ObjectRef account = new ObjectRef("v1", "Secret", "cert-manager", "letsencrypt-production-account");
-        Manifest kept = SealedSecrets.secret(account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account")));
+        Manifest kept =
+                SealedSecrets.secret(account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account")));
         for (String name : List.of(Kit.ISSUERS, "acme-accounts.yaml")) {
-            cluster.kits.put(FILE, Map.of(Kit.TOKEN, Secret.of("K10bbbb::server:old"), Kit.SEALING_KEYS, Secret.of(SealedSecrets.key(TestKeys.upstream()).yaml()), name, Secret.of(kept.yaml())));
+            cluster.kits.put(
+                    FILE,
+                    Map.of(
+                            Kit.TOKEN,
+                            Secret.of("K10bbbb::server:old"),
+                            Kit.SEALING_KEYS,
+                            Secret.of(SealedSecrets.key(TestKeys.upstream()).yaml()),
+                            name,
+                            Secret.of(kept.yaml())));
             step("desk").act(cluster);
             assertEquals(List.of(kept), objects(Kit.ISSUERS), name);
             assertEquals(PlayedCluster.TOKEN, kit().get(Kit.TOKEN));
@@ -199,16 +246,24 @@ class RecoveryKitStepTest {
     @Test
     void whatChangedOfThePapersIsNamed() throws Exception {
         step("desk").act(cluster);
-        assertEquals("stale: README.txt", assertInstanceOf(Probe.Drifted.class, step("safe").probe(cluster)).why());
+        assertEquals(
+                "stale: README.txt",
+                assertInstanceOf(Probe.Drifted.class, step("safe").probe(cluster))
+                        .why());
         cluster.outputs = cluster.outputs.with(Keys.TOKEN, Secret.of("K10aaaa::server:another"));
-        assertEquals("stale: server-token", assertInstanceOf(Probe.Drifted.class, step("desk").probe(cluster)).why());
+        assertEquals(
+                "stale: server-token",
+                assertInstanceOf(Probe.Drifted.class, step("desk").probe(cluster))
+                        .why());
     }
 
     @Test
     void nobodyIsAskedToGuessWhereTheKitIs() throws Exception {
         Step step = step("");
         step.act(cluster);
-        assertTrue(assertInstanceOf(Probe.Satisfied.class, step.probe(cluster)).evidence().endsWith(", no copy noted"));
+        assertTrue(assertInstanceOf(Probe.Satisfied.class, step.probe(cluster))
+                .evidence()
+                .endsWith(", no copy noted"));
     }
 
     @Test
@@ -234,7 +289,9 @@ class RecoveryKitStepTest {
         step.act(cluster);
         step.probe(cluster);
         cluster.secrets.clear();
-        assertEquals("1/1 sealing keys proved before, unchanged, copy at desk", assertInstanceOf(Probe.Satisfied.class, step.probe(cluster)).evidence());
+        assertEquals(
+                "1/1 sealing keys proved before, unchanged, copy at desk",
+                assertInstanceOf(Probe.Satisfied.class, step.probe(cluster)).evidence());
         cluster.put(SealedSecrets.key(TestKeys.newer()));
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, refused(step), "the cluster has a key more");
         cluster.objects.remove(SealedSecrets.key(TestKeys.newer()).ref());
@@ -249,14 +306,19 @@ class RecoveryKitStepTest {
     @Test
     void aFullDiskIsNamed() {
         cluster.full = true;
-        ProblemException thrown = assertThrows(ProblemException.class, () -> step("desk").act(cluster));
+        ProblemException thrown =
+                assertThrows(ProblemException.class, () -> step("desk").act(cluster));
         assertEquals(ProblemCode.KIT_UNWRITABLE, thrown.problem().code());
         assertFalse(thrown.toString().contains("canary"));
     }
 
     @Test
     void theKitOfAnotherClusterIsLeftAloneUntilItsKeysAreHere() throws Exception {
-        Map<String, Secret> other = Map.of(Kit.TOKEN, Secret.of("K10bbbb::server:x"), Kit.SEALING_KEYS, Secret.of(SealedSecrets.key(TestKeys.newer()).yaml()));
+        Map<String, Secret> other = Map.of(
+                Kit.TOKEN,
+                Secret.of("K10bbbb::server:x"),
+                Kit.SEALING_KEYS,
+                Secret.of(SealedSecrets.key(TestKeys.newer()).yaml()));
         cluster.kits.put(FILE, other);
         assertEquals(ProblemCode.KIT_OF_OTHER_CLUSTER, refused(step("desk")));
         assertEquals(other, kit());
@@ -275,11 +337,15 @@ class RecoveryKitStepTest {
     }
 
     private ProblemCode acting(Step step) {
-        return assertThrows(ProblemException.class, () -> step.act(cluster)).problem().code();
+        return assertThrows(ProblemException.class, () -> step.act(cluster))
+                .problem()
+                .code();
     }
 
     private List<Manifest> objects(String file) {
-        return Documents.parse(Objects.requireNonNull(kit().get(file)).revealText()).stream().map(Documents::manifest).toList();
+        return Documents.parse(Objects.requireNonNull(kit().get(file)).revealText()).stream()
+                .map(Documents::manifest)
+                .toList();
     }
 
     private Map<String, Secret> kit() {

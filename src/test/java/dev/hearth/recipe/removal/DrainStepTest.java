@@ -36,8 +36,12 @@ class DrainStepTest {
         world.pod("bare", "", "", "Running");
         world.pod("web", "ReplicaSet", ", volumes: [{name: tmp, configMap: {name: web}}]", "Running");
         Probe.Needed needed = assertInstanceOf(Probe.Needed.class, step.probe(world));
-        assertEquals(List.of("for good: Pod apps/scratch, emptyDir", "for good: Pod apps/bare, no controller"),
-                needed.changes().stream().map(Change::subject).filter(subject -> subject.startsWith("for good")).toList());
+        assertEquals(
+                List.of("for good: Pod apps/scratch, emptyDir", "for good: Pod apps/bare, no controller"),
+                needed.changes().stream()
+                        .map(Change::subject)
+                        .filter(subject -> subject.startsWith("for good"))
+                        .toList());
         assertTrue(!world.cordoned && world.evicted.isEmpty(), "looking changes nothing");
     }
 
@@ -55,7 +59,8 @@ class DrainStepTest {
     void namesThePodWhenTheBudgetNeverAllowsIt() {
         world.pod("one", "ReplicaSet", "", "Running");
         world.budgets.put("one", Integer.MAX_VALUE);
-        Problem problem = assertThrows(ProblemException.class, () -> step.act(world)).problem();
+        Problem problem =
+                assertThrows(ProblemException.class, () -> step.act(world)).problem();
         assertEquals(ProblemCode.EVICTION_BLOCKED, problem.code());
         assertEquals("one", problem.args().get("pod"));
         assertEquals(Retry.AFTER_FIX, problem.retry());

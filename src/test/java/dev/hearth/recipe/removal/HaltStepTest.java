@@ -9,13 +9,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HaltStepTest {
-    private static final String RETIRED = "LoadState=loaded\nUnitFileState=disabled\nActiveState=active\nSubState=running\n";
-    private static final String ENDED = "LoadState=loaded\nUnitFileState=disabled\nActiveState=inactive\nSubState=dead\n";
+    private static final String RETIRED =
+            "LoadState=loaded\nUnitFileState=disabled\nActiveState=active\nSubState=running\n";
+    private static final String ENDED =
+            "LoadState=loaded\nUnitFileState=disabled\nActiveState=inactive\nSubState=dead\n";
 
     @Test
     void endsWhereEtcdCanSpareItAndNotBefore() throws Exception {
         assertEquals(List.of("halt"), commands(new Leaving(3).reached()));
-        assertEquals(List.of("retire"), commands(new Leaving(2).reached()), "one of two is needed until it is no member");
+        assertEquals(
+                List.of("retire"), commands(new Leaving(2).reached()), "one of two is needed until it is no member");
         Leaving four = new Leaving(4).reached();
         four.silent.add("node1");
         assertEquals(List.of("retire"), commands(four), "three of four are up, and three are needed");

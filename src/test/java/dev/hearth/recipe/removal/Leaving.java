@@ -49,20 +49,25 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster that a node leaves, as one step meets it: nodes and pods are what a test says, what is asked for is kept. */
+/**
+ * A cluster that a node leaves, as one step meets it: nodes and pods are what a test says, what is asked for is kept.
+ */
 final class Leaving implements StepContext {
     final Map<String, NodeStatus> nodes = new LinkedHashMap<>();
     /** Servers whose own API is silent, whatever their Node says. */
     final Set<String> silent = new HashSet<>();
+
     final Map<ObjectRef, LiveObject> pods = new LinkedHashMap<>();
     final List<LiveObject> volumes = new ArrayList<>();
     /** How often a pod's eviction is refused still. */
     final Map<String, Integer> budgets = new HashMap<>();
+
     final List<String> evicted = new ArrayList<>();
     /** Commands that the leaving node got, without questions. */
     final List<String> commands = new ArrayList<>();
     /** What systemd says of its unit. */
     String unit = "LoadState=loaded\nUnitFileState=enabled\nActiveState=active\nSubState=running\n";
+
     boolean cordoned;
     Duration passed = Duration.ZERO;
     private final ClusterSpec spec;
@@ -70,30 +75,56 @@ final class Leaving implements StepContext {
 
     /** @param servers that are up and vote */
     Leaving(int servers) {
-        List<ClusterDraft.Node> drafts = IntStream.rangeClosed(1, servers).mapToObj(i -> new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty())).toList();
-        spec = Objects.requireNonNull(ClusterDrafts.check(ClusterDraft.empty().withName("home").withNodes(drafts)
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "", "192.168.5.200", "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
-                .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""))).spec());
+        List<ClusterDraft.Node> drafts = IntStream.rangeClosed(1, servers)
+                .mapToObj(
+                        i -> new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty()))
+                .toList();
+        spec = Objects.requireNonNull(ClusterDrafts.check(ClusterDraft.empty()
+                        .withName("home")
+                        .withNodes(drafts)
+                        .withNetwork(new ClusterDraft.Network(
+                                "192.168.5.0/24",
+                                "192.168.5.1",
+                                "192.168.5.1",
+                                "",
+                                "192.168.5.200",
+                                "192.168.5.201-192.168.5.220",
+                                "192.168.5.201",
+                                ""))
+                        .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", "")))
+                .spec());
         IntStream.rangeClosed(1, servers).forEach(i -> server("node" + i, true, true));
     }
 
     void server(String name, boolean ready, boolean voter) {
-        nodes.put(name, new NodeStatus(name, Map.of("Ready", ready ? "True" : "Unknown", "EtcdIsVoter", voter ? "True" : "False"),
-                List.of("192.168.5.1" + name.substring(4)), "v1", Map.of("node-role.kubernetes.io/etcd", "true")));
+        nodes.put(
+                name,
+                new NodeStatus(
+                        name,
+                        Map.of("Ready", ready ? "True" : "Unknown", "EtcdIsVoter", voter ? "True" : "False"),
+                        List.of("192.168.5.1" + name.substring(4)),
+                        "v1",
+                        Map.of("node-role.kubernetes.io/etcd", "true")));
     }
 
     /** @param rest of the pod: metadata and spec in YAML's flow style */
     void pod(String name, String owner, String spec, String status) {
         String owners = owner.isEmpty() ? "" : ", ownerReferences: [{kind: " + owner + "}]";
-        LiveObject pod = new LiveObject(new ObjectRef("v1", "Pod", "apps", name), Documents.parse(
-                "apiVersion: v1\nkind: Pod\nmetadata: {name: " + name + ", namespace: apps" + owners + "}\nspec: {nodeName: node3" + spec + "}\nstatus: {phase: " + status + "}\n").getFirst());
+        LiveObject pod = new LiveObject(
+                new ObjectRef("v1", "Pod", "apps", name),
+                Documents.parse("apiVersion: v1\nkind: Pod\nmetadata: {name: " + name + ", namespace: apps" + owners
+                                + "}\nspec: {nodeName: node3" + spec + "}\nstatus: {phase: " + status + "}\n")
+                        .getFirst());
         pods.put(pod.ref(), pod);
     }
 
     /** @param spec beside the size, in YAML's flow style */
     void volume(String name, String spec) {
-        volumes.add(new LiveObject(new ObjectRef("v1", "PersistentVolume", "", name),
-                Documents.parse("apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: " + name + "}\nspec: {capacity: {storage: 5Gi}, " + spec + "}\n").getFirst()));
+        volumes.add(new LiveObject(
+                new ObjectRef("v1", "PersistentVolume", "", name),
+                Documents.parse("apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: " + name
+                                + "}\nspec: {capacity: {storage: 5Gi}, " + spec + "}\n")
+                        .getFirst()));
     }
 
     /** The leaving node can be reached. */
@@ -104,7 +135,8 @@ final class Leaving implements StepContext {
 
     /** A server that says so itself. */
     void runs(String name) throws ProblemException {
-        outputs = Outputs.of(Keys.facts(name), NodeFacts.parse(name, "survey=1\nold.unit=k3s active\nold.data=server\nend=ok\n"));
+        outputs = Outputs.of(
+                Keys.facts(name), NodeFacts.parse(name, "survey=1\nold.unit=k3s active\nold.data=server\nend=ok\n"));
     }
 
     ClusterSpec whole() {
@@ -121,10 +153,20 @@ final class Leaving implements StepContext {
 
     Ports ports() {
         ClusterApis apis = port(ClusterApis.class, (name, arguments) -> port(ClusterApi.class, this::answer));
-        Network network = port(Network.class, (name, arguments) -> nodes.values().stream()
-                .filter(node -> Ipv4.of(node.internalIps().getFirst()).equals(arguments[0]) && !silent.contains(node.name())).findFirst()
-                .map(node -> new Network.ApiAnswer(true, List.of(), "")));
-        return new Ports(port(RemoteHosts.class, (name, arguments) -> port(RemoteHost.class, this::command)), apis, port(Artifacts.class, Leaving::never), network, port(Kubeconfigs.class, Leaving::never), Path.of("kubeconfig"));
+        Network network = port(
+                Network.class,
+                (name, arguments) -> nodes.values().stream()
+                        .filter(node -> Ipv4.of(node.internalIps().getFirst()).equals(arguments[0])
+                                && !silent.contains(node.name()))
+                        .findFirst()
+                        .map(node -> new Network.ApiAnswer(true, List.of(), "")));
+        return new Ports(
+                port(RemoteHosts.class, (name, arguments) -> port(RemoteHost.class, this::command)),
+                apis,
+                port(Artifacts.class, Leaving::never),
+                network,
+                port(Kubeconfigs.class, Leaving::never),
+                Path.of("kubeconfig"));
     }
 
     private Object command(String name, Object[] arguments) {
@@ -143,7 +185,9 @@ final class Leaving implements StepContext {
         return switch (name) {
             case "nodes" -> List.copyOf(nodes.values());
             case "objects" -> port(ClusterObjects.class, this::answer);
-            case "get" -> Optional.ofNullable(nodes.get(((ObjectRef) arguments[0]).name())).map(this::live);
+            case "get" ->
+                Optional.ofNullable(nodes.get(((ObjectRef) arguments[0]).name()))
+                        .map(this::live);
             case "list" -> List.copyOf(arguments[1].equals("Pod") ? pods.values() : volumes);
             case "cordon" -> {
                 cordoned = true;
@@ -152,7 +196,9 @@ final class Leaving implements StepContext {
             case "evict" -> {
                 ObjectRef pod = (ObjectRef) arguments[0];
                 if (budgets.merge(pod.name(), -1, Integer::sum) >= 0) {
-                    throw Problem.blocking(ProblemCode.EVICTION_BLOCKED, Map.of("pod", pod.name())).retry(Retry.SOON).asException();
+                    throw Problem.blocking(ProblemCode.EVICTION_BLOCKED, Map.of("pod", pod.name()))
+                            .retry(Retry.SOON)
+                            .asException();
                 }
                 evicted.add(pod.name());
                 pods.remove(pod);
@@ -163,8 +209,19 @@ final class Leaving implements StepContext {
     }
 
     private LiveObject live(NodeStatus node) {
-        return new LiveObject(new ObjectRef("v1", "Node", "", node.name()), Map.of("spec", Map.of("unschedulable", cordoned),
-                "status", Map.of("conditions", List.of(Map.of("type", "Ready", "status", String.valueOf(node.conditions().get("Ready")))))));
+        return new LiveObject(
+                new ObjectRef("v1", "Node", "", node.name()),
+                Map.of(
+                        "spec",
+                        Map.of("unschedulable", cordoned),
+                        "status",
+                        Map.of(
+                                "conditions",
+                                List.of(Map.of(
+                                        "type",
+                                        "Ready",
+                                        "status",
+                                        String.valueOf(node.conditions().get("Ready")))))));
     }
 
     private static Object never(String name, Object[] arguments) {
@@ -173,7 +230,9 @@ final class Leaving implements StepContext {
 
     @Override
     public <T> Optional<T> find(OutputKey<T> key) {
-        return outputs.with(Keys.KUBECONFIG, Secret.of("kind: Config")).with(Keys.STANDING, new Standing(spec.firstServer(), true)).find(key);
+        return outputs.with(Keys.KUBECONFIG, Secret.of("kind: Config"))
+                .with(Keys.STANDING, new Standing(spec.firstServer(), true))
+                .find(key);
     }
 
     @Override

@@ -16,14 +16,17 @@ class PlanFileStepTest {
     @Test
     void theNodeLeavesThePlanWhenItIsGoneWhateverElseIsAmiss() {
         Leaving world = new Leaving(3);
-        Plan plan = RemovalRecipe.remove(world.staying(), new Removal(world.leaver(), new Concessions(true, false), new Sheet()), world.ports());
+        Plan plan = RemovalRecipe.remove(
+                world.staying(), new Removal(world.leaver(), new Concessions(true, false), new Sheet()), world.ports());
         assertTrue(needed(plan, RemovalIds.RELEASE) && needed(plan, RemovalIds.uninstall(world.leaver())));
         assertFalse(needed(plan, StepIds.VERIFY));
         assertEquals(RemovalIds.PLAN_FILE, plan.info(plan.size() - 1).id(), "last all the same");
     }
 
     private static boolean needed(Plan plan, StepId by) {
-        return plan.needs(plan.ordinal(RemovalIds.PLAN_FILE).orElseThrow(), plan.ordinal(by).orElseThrow());
+        return plan.needs(
+                plan.ordinal(RemovalIds.PLAN_FILE).orElseThrow(),
+                plan.ordinal(by).orElseThrow());
     }
 
     private static final class Sheet implements Paper {

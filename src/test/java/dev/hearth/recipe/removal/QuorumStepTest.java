@@ -38,7 +38,8 @@ class QuorumStepTest {
     @Test
     void anAgentHasNoVote() throws Exception {
         Leaving world = new Leaving(3);
-        world.nodes.put("agent", new NodeStatus("agent", Map.of("Ready", "True"), List.of("192.168.5.19"), "v1", Map.of()));
+        world.nodes.put(
+                "agent", new NodeStatus("agent", Map.of("Ready", "True"), List.of("192.168.5.19"), "v1", Map.of()));
         assertEquals("removal-worsens-quorum", asked(world, false));
     }
 

@@ -17,9 +17,18 @@ class SshSettingsTest {
     @Test
     void thereIsAWayToEachMachineAndItsKeyIsTheOneThatWasPinned() throws Exception {
         SshAccess jump = new SshAccess("door.example.com", 2222, "guest", new SshAccess.Login.Agent(), null, null);
-        SshAccess.Login key = new SshAccess.Login.KeyFile("~/my \"keys\"/100%${HOME}", new SecretRef("node1/key-passphrase"));
-        NodeSpec node = new NodeSpec("node1", Role.SERVER, new SshAccess("192.168.5.11", 22, "pi", key, null, jump), Ipv4.of("192.168.5.11"), null);
-        RemoteHosts pinned = port(RemoteHosts.class, (name, arguments) -> List.of(((SshAccess) arguments[0]).host() + " ssh-ed25519 AAAA"), "known");
+        SshAccess.Login key =
+                new SshAccess.Login.KeyFile("~/my \"keys\"/100%${HOME}", new SecretRef("node1/key-passphrase"));
+        NodeSpec node = new NodeSpec(
+                "node1",
+                Role.SERVER,
+                new SshAccess("192.168.5.11", 22, "pi", key, null, jump),
+                Ipv4.of("192.168.5.11"),
+                null);
+        RemoteHosts pinned = port(
+                RemoteHosts.class,
+                (name, arguments) -> List.of(((SshAccess) arguments[0]).host() + " ssh-ed25519 AAAA"),
+                "known");
         SshSettings settings = SshSettings.of(List.of(node), pinned);
 
         assertEquals("""

@@ -11,16 +11,30 @@ import org.junit.jupiter.api.Test;
 
 class ApplyOrderTest {
     private static List<Manifest> kinds(String... kinds) {
-        return Stream.of(kinds).map(kind -> new Manifest(new ObjectRef("v1", kind, "", "x"), "x\n")).toList();
+        return Stream.of(kinds)
+                .map(kind -> new Manifest(new ObjectRef("v1", kind, "", "x"), "x\n"))
+                .toList();
     }
 
     @Test
     void whatOthersNeedComesFirstAndWhatAsksPodsComesLast() {
         assertEquals(
-                List.of(kinds("Namespace", "CustomResourceDefinition"), kinds("ConfigMap", "ServiceAccount", "Certificate", "Service"), kinds("DaemonSet", "Deployment"),
+                List.of(
+                        kinds("Namespace", "CustomResourceDefinition"),
+                        kinds("ConfigMap", "ServiceAccount", "Certificate", "Service"),
+                        kinds("DaemonSet", "Deployment"),
                         kinds("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")),
-                ApplyOrder.groups(kinds("ConfigMap", "ValidatingWebhookConfiguration", "DaemonSet", "ServiceAccount", "Namespace", "Certificate", "Deployment",
-                        "CustomResourceDefinition", "MutatingWebhookConfiguration", "Service")));
+                ApplyOrder.groups(kinds(
+                        "ConfigMap",
+                        "ValidatingWebhookConfiguration",
+                        "DaemonSet",
+                        "ServiceAccount",
+                        "Namespace",
+                        "Certificate",
+                        "Deployment",
+                        "CustomResourceDefinition",
+                        "MutatingWebhookConfiguration",
+                        "Service")));
     }
 
     @Test

@@ -26,15 +26,49 @@ class LeavingTest {
     }
 
     private List<String> changes() throws Exception {
-        return leaving().changes().stream().map(change -> change.verb() + " " + change.subject() + " " + change.place()).toList();
+        return leaving().changes().stream()
+                .map(change -> change.verb() + " " + change.subject() + " " + change.place())
+                .toList();
     }
 
     private void followed(boolean prunable) {
-        cluster.live(ISSUER, Map.of("metadata", Map.of("labels", OURS, "annotations", Map.of("argocd.argoproj.io/tracking-id", "cert-manager:x"))));
-        cluster.live(APPLICATION, Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", false))), "status", Map.of("resources", List.of(
-                Map.of("kind", ISSUER.kind(), "name", ISSUER.name(), "status", prunable ? "OutOfSync" : "Synced", "requiresPruning", prunable),
-                Map.of("kind", ISSUER.kind(), "name", "another", "status", "Synced"),
-                Map.of("kind", ISSUER.kind(), "name", ISSUER.name(), "namespace", "another", "status", "Synced")))));
+        cluster.live(
+                ISSUER,
+                Map.of(
+                        "metadata",
+                        Map.of(
+                                "labels",
+                                OURS,
+                                "annotations",
+                                Map.of("argocd.argoproj.io/tracking-id", "cert-manager:x"))));
+        cluster.live(
+                APPLICATION,
+                Map.of(
+                        "spec",
+                        Map.of("syncPolicy", Map.of("automated", Map.of("prune", false))),
+                        "status",
+                        Map.of(
+                                "resources",
+                                List.of(
+                                        Map.of(
+                                                "kind",
+                                                ISSUER.kind(),
+                                                "name",
+                                                ISSUER.name(),
+                                                "status",
+                                                prunable ? "OutOfSync" : "Synced",
+                                                "requiresPruning",
+                                                prunable),
+                                        Map.of("kind", ISSUER.kind(), "name", "another", "status", "Synced"),
+                                        Map.of(
+                                                "kind",
+                                                ISSUER.kind(),
+                                                "name",
+                                                ISSUER.name(),
+                                                "namespace",
+                                                "another",
+                                                "status",
+                                                "Synced")))));
     }
 
     @Test
@@ -42,9 +76,19 @@ class LeavingTest {
         assertEquals(List.of(), changes());
         cluster.live(ISSUER, Map.of("metadata", Map.of("labels", Map.of("app", "mine"))));
         assertEquals(List.of(), changes());
-        cluster.live(ISSUER, Map.of("metadata", Map.of("labels", OURS, "managedFields", List.of(Map.of("manager", "kubectl")))));
+        cluster.live(
+                ISSUER,
+                Map.of("metadata", Map.of("labels", OURS, "managedFields", List.of(Map.of("manager", "kubectl")))));
         assertEquals(List.of(), changes(), "a label can be copied");
-        cluster.live(ISSUER, Map.of("metadata", Map.of("labels", OURS, "managedFields", List.of(Map.of("manager", "kubectl"), Map.of("manager", "hearth")))));
+        cluster.live(
+                ISSUER,
+                Map.of(
+                        "metadata",
+                        Map.of(
+                                "labels",
+                                OURS,
+                                "managedFields",
+                                List.of(Map.of("manager", "kubectl"), Map.of("manager", "hearth")))));
         assertEquals(List.of("REMOVE " + ISSUER + " cluster"), changes());
     }
 
@@ -96,7 +140,9 @@ class LeavingTest {
         cluster.standing.put(ISSUER, GitUpkeep.FileState.KEPT);
         assertEquals(List.of(), changes());
         assertEquals(List.of(ISSUER.toString()), leaving().kept());
-        cluster.live(APPLICATION, Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", false, "enabled", false)))));
+        cluster.live(
+                APPLICATION,
+                Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", false, "enabled", false)))));
         assertEquals(List.of(), changes(), "switched off for a while");
         assertEquals(List.of(ISSUER.toString()), leaving().kept());
     }

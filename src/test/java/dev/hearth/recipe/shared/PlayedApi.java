@@ -35,7 +35,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's API at the VIP as one step meets it: how objects compare is what a test says, what is applied is kept. */
+/**
+ * The cluster's API at the VIP as one step meets it: how objects compare is what a test says, what is applied is kept.
+ */
 final class PlayedApi implements StepContext {
     final Map<ObjectRef, ClusterApi.Applied> compared = new ConcurrentHashMap<>();
     final Map<ObjectRef, LiveObject> live = new HashMap<>();
@@ -43,6 +45,7 @@ final class PlayedApi implements StepContext {
     final List<ObjectRef> applied = Collections.synchronizedList(new ArrayList<>());
     /** How files of what Argo CD follows stand. */
     final Map<ObjectRef, GitUpkeep.FileState> standing = new HashMap<>();
+
     final List<ObjectRef> written = new ArrayList<>();
     /** Removals and pauses, in order. */
     final List<String> happened = new ArrayList<>();
@@ -50,18 +53,32 @@ final class PlayedApi implements StepContext {
     Runnable meanwhile = () -> {
         throw new UnsupportedOperationException("no step here waits in the middle");
     };
+
     final List<ObjectRef> marked = new ArrayList<>();
     /** Status of the one pod that is there, as YAML. */
     String pods = "";
-    @Nullable Problem refusal;
+
+    @Nullable
+    Problem refusal;
+
     boolean acted;
     /** How long a comparison takes. */
     java.time.Duration latency = java.time.Duration.ZERO;
 
     static ClusterSpec spec() {
-        ClusterDraft draft = ClusterDraft.empty().withName("home")
-                .withNodes(List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "", "192.168.5.200", "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
+        ClusterDraft draft = ClusterDraft.empty()
+                .withName("home")
+                .withNodes(
+                        List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
                 .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
         return Objects.requireNonNull(ClusterDrafts.check(draft).spec());
     }
@@ -78,20 +95,30 @@ final class PlayedApi implements StepContext {
             }
             return port(ClusterApi.class, this::answer);
         });
-        return new Ports(port(RemoteHosts.class, PlayedApi::never), apis, port(Artifacts.class, PlayedApi::never), port(Network.class, PlayedApi::never),
-                port(Kubeconfigs.class, PlayedApi::never), Path.of("kubeconfig"), upkeep());
+        return new Ports(
+                port(RemoteHosts.class, PlayedApi::never),
+                apis,
+                port(Artifacts.class, PlayedApi::never),
+                port(Network.class, PlayedApi::never),
+                port(Kubeconfigs.class, PlayedApi::never),
+                Path.of("kubeconfig"),
+                upkeep());
     }
 
     GitUpkeep upkeep() {
         return new GitUpkeep() {
             @Override
             public Map<ObjectRef, FileState> standing(List<Tracked> objects) {
-                return objects.stream().map(each -> each.wanted().ref()).collect(Collectors.toMap(ref -> ref, ref -> standing.getOrDefault(ref, FileState.KEPT)));
+                return objects.stream()
+                        .map(each -> each.wanted().ref())
+                        .collect(Collectors.toMap(ref -> ref, ref -> standing.getOrDefault(ref, FileState.KEPT)));
             }
 
             @Override
             public Set<ObjectRef> removed(List<ObjectRef> objects) {
-                return objects.stream().filter(ref -> standing.get(ref) == FileState.KEPT).collect(Collectors.toSet());
+                return objects.stream()
+                        .filter(ref -> standing.get(ref) == FileState.KEPT)
+                        .collect(Collectors.toSet());
             }
 
             @Override
@@ -138,8 +165,14 @@ final class PlayedApi implements StepContext {
                 marked.add((ObjectRef) arguments[0]);
                 yield null;
             }
-            case "list" -> pods.isEmpty() ? List.of() : List.of(new LiveObject(new ObjectRef("v1", "Pod", "traefik", "traefik-1"),
-                    Documents.parse("apiVersion: v1\nkind: Pod\nmetadata: {name: traefik-1}\nstatus: " + pods + "\n").getFirst()));
+            case "list" ->
+                pods.isEmpty()
+                        ? List.of()
+                        : List.of(new LiveObject(
+                                new ObjectRef("v1", "Pod", "traefik", "traefik-1"),
+                                Documents.parse("apiVersion: v1\nkind: Pod\nmetadata: {name: traefik-1}\nstatus: "
+                                                + pods + "\n")
+                                        .getFirst()));
             case "rehearse" -> {
                 if (refusal != null) {
                     throw refusal.asException();

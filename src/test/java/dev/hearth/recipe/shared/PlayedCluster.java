@@ -19,11 +19,11 @@ import dev.hearth.manifest.Documents;
 import dev.hearth.port.ClusterApi;
 import dev.hearth.port.ClusterApis;
 import dev.hearth.port.ClusterObjects;
+import dev.hearth.port.KnownSums;
 import dev.hearth.port.LiveObject;
 import dev.hearth.port.Manifest;
-import dev.hearth.port.ObjectRef;
-import dev.hearth.port.KnownSums;
 import dev.hearth.port.Network;
+import dev.hearth.port.ObjectRef;
 import dev.hearth.port.RecoveryKits;
 import dev.hearth.port.SecretStore;
 import dev.hearth.sealing.SealingKey;
@@ -46,12 +46,15 @@ public final class PlayedCluster implements StepContext, ClusterObjects {
     public final Map<ObjectRef, LiveObject> objects = new ConcurrentHashMap<>();
     /** What was applied, in order. */
     public final List<Manifest> applied = Collections.synchronizedList(new ArrayList<>());
+
     public final Map<SecretRef, Secret> secrets = new HashMap<>();
     /** Kits that are there, by path, as they were written with the passphrase. */
     public final Map<Path, Map<String, Secret>> kits = new HashMap<>();
     /** What steps logged. */
     public final List<String> log = new ArrayList<>();
-    public Outputs outputs = Outputs.of(Keys.KUBECONFIG, Secret.of("kubeconfig")).with(Keys.TOKEN, TOKEN);
+
+    public Outputs outputs =
+            Outputs.of(Keys.KUBECONFIG, Secret.of("kubeconfig")).with(Keys.TOKEN, TOKEN);
     /** A disk that takes no kit. */
     public boolean full;
 
@@ -59,23 +62,44 @@ public final class PlayedCluster implements StepContext, ClusterObjects {
     private final Map<Path, Secret> passphrases = new HashMap<>();
 
     public static ClusterSpec spec(ClusterDraft.Recovery recovery) {
-        ClusterDraft draft = ClusterDraft.empty().withName("home")
-                .withNodes(List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
-                .withNetwork(new ClusterDraft.Network("192.168.5.0/24", "192.168.5.1", "192.168.5.1", "192.168.5.100-192.168.5.150", "192.168.5.200",
-                        "192.168.5.201-192.168.5.220", "192.168.5.201", ""))
+        ClusterDraft draft = ClusterDraft.empty()
+                .withName("home")
+                .withNodes(
+                        List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "192.168.5.100-192.168.5.150",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
                 .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
-        return Objects.requireNonNull(ClusterDrafts.check(draft.withPlatform(draft.platform().withRecovery(recovery))).spec());
+        return Objects.requireNonNull(
+                ClusterDrafts.check(draft.withPlatform(draft.platform().withRecovery(recovery)))
+                        .spec());
     }
 
     public Ports ports() {
         ClusterApis apis = port(ClusterApis.class, (name, arguments) -> api());
-        return new Ports(port(dev.hearth.port.RemoteHosts.class, PlayedCluster::nothing), apis, port(dev.hearth.port.Artifacts.class, PlayedCluster::nothing),
-                port(Network.class, (name, arguments) -> name.equals("tcp") ? new Network.Reach(Network.Reach.State.SILENT, null) : nothing(name, arguments)), port(dev.hearth.port.Kubeconfigs.class, PlayedCluster::nothing), Path.of("kubeconfig"));
+        return new Ports(
+                port(dev.hearth.port.RemoteHosts.class, PlayedCluster::nothing),
+                apis,
+                port(dev.hearth.port.Artifacts.class, PlayedCluster::nothing),
+                port(
+                        Network.class,
+                        (name, arguments) -> name.equals("tcp")
+                                ? new Network.Reach(Network.Reach.State.SILENT, null)
+                                : nothing(name, arguments)),
+                port(dev.hearth.port.Kubeconfigs.class, PlayedCluster::nothing),
+                Path.of("kubeconfig"));
     }
 
     /** @param folder of the cluster on the desktop */
     public Safe safe(Path folder) {
-        SecretStore store = port(SecretStore.class, (name, arguments) -> Optional.ofNullable(secrets.get((SecretRef) arguments[0])));
+        SecretStore store = port(
+                SecretStore.class, (name, arguments) -> Optional.ofNullable(secrets.get((SecretRef) arguments[0])));
         return new Safe(new Kits(), store, folder, known, SealingKey.PLAYED_BITS);
     }
 
@@ -103,7 +127,9 @@ public final class PlayedCluster implements StepContext, ClusterObjects {
         }
         Map<String, Object> content = new TreeMap<>(there.content());
         content.remove("status");
-        return content.equals(new TreeMap<>(Documents.content(manifest))) ? ClusterApi.Applied.SAME : ClusterApi.Applied.DIFFERENT;
+        return content.equals(new TreeMap<>(Documents.content(manifest)))
+                ? ClusterApi.Applied.SAME
+                : ClusterApi.Applied.DIFFERENT;
     }
 
     @Override
@@ -114,10 +140,13 @@ public final class PlayedCluster implements StepContext, ClusterObjects {
     @Override
     public List<LiveObject> list(String apiVersion, String kind, String namespace, String labels) {
         return objects.values().stream()
-                .filter(object -> object.ref().apiVersion().equals(apiVersion) && object.ref().kind().equals(kind))
-                .filter(object -> namespace.isEmpty() || object.ref().namespace().equals(namespace))
-                .filter(object -> labels.isEmpty() || labels.equals(labels.substring(0, labels.indexOf('=')) + "="
-                        + object.texts("metadata", "labels").get(labels.substring(0, labels.indexOf('=')))))
+                .filter(object -> object.ref().apiVersion().equals(apiVersion)
+                        && object.ref().kind().equals(kind))
+                .filter(object ->
+                        namespace.isEmpty() || object.ref().namespace().equals(namespace))
+                .filter(object -> labels.isEmpty()
+                        || labels.equals(labels.substring(0, labels.indexOf('=')) + "="
+                                + object.texts("metadata", "labels").get(labels.substring(0, labels.indexOf('=')))))
                 .toList();
     }
 
@@ -194,13 +223,18 @@ public final class PlayedCluster implements StepContext, ClusterObjects {
 
         @Override
         public Optional<String> sum(Path file) {
-            return Optional.ofNullable(kits.get(file)).map(files -> KnownSums.sum(new TreeMap<>(files).entrySet().stream().map(each -> each.getKey() + each.getValue().revealText()).toList()));
+            return Optional.ofNullable(kits.get(file))
+                    .map(files -> KnownSums.sum(new TreeMap<>(files)
+                            .entrySet().stream()
+                                    .map(each -> each.getKey() + each.getValue().revealText())
+                                    .toList()));
         }
 
         @Override
         public void write(Path file, Secret passphrase, Map<String, Secret> files) throws ProblemException {
             if (full) {
-                throw Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString())).asException();
+                throw Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString()))
+                        .asException();
             }
             kits.put(file, Map.copyOf(files));
             passphrases.put(file, passphrase);
@@ -209,7 +243,8 @@ public final class PlayedCluster implements StepContext, ClusterObjects {
         @Override
         public Optional<Opened> open(Path file, Secret passphrase) throws ProblemException {
             if (!passphrase.equals(passphrases.getOrDefault(file, passphrase))) {
-                throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString())).asException();
+                throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString()))
+                        .asException();
             }
             return Optional.ofNullable(kits.get(file)).map(files -> new Opened(files, java.time.Instant.EPOCH));
         }

@@ -12,12 +12,18 @@ public final class PlayedPort {
 
     @FunctionalInterface
     public interface Answer {
-        @Nullable Object to(String method, Object[] arguments) throws Exception;
+        @Nullable
+        Object to(String method, Object[] arguments) throws Exception;
     }
 
     /** @param also what the port would answer itself, and is to be answered by the test too */
     public static <T> T port(Class<T> port, Answer answer, String... also) {
-        return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) ->
-                method.isDefault() && !List.of(also).contains(method.getName()) ? InvocationHandler.invokeDefault(proxy, method, arguments) : answer.to(method.getName(), arguments)));
+        return port.cast(Proxy.newProxyInstance(
+                port.getClassLoader(),
+                new Class<?>[] {port},
+                (proxy, method, arguments) ->
+                        method.isDefault() && !List.of(also).contains(method.getName())
+                                ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                                : answer.to(method.getName(), arguments)));
     }
 }

@@ -37,7 +37,10 @@ class PullImagesStepTest {
             metadata: {name: speaker}
             spec: {template: {spec: {containers: [{name: a, image: "quay.io/metallb/speaker:1"}, {name: b, image: "quay.io/frr:2"}]}}}
             """;
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
+
     private final PlayedCluster cluster = new PlayedCluster();
     private final Set<String> onNode = new TreeSet<>();
     private final List<String> asked = new ArrayList<>();
@@ -49,10 +52,23 @@ class PullImagesStepTest {
         Path file = Files.writeString(folder.resolve("metallb.yaml"), SPEAKER);
         Download download = new Download("metallb", "https://example.com/metallb.yaml", null, null);
         RemoteHost host = port(RemoteHost.class, (name, arguments) -> answer((RemoteCommand) arguments[0]));
-        Artifacts artifacts = port(Artifacts.class, (name, arguments) -> Optional.of(new Artifacts.Fetched(file, "ab", 1, Artifacts.Provenance.PINNED)));
+        Artifacts artifacts = port(
+                Artifacts.class,
+                (name, arguments) -> Optional.of(new Artifacts.Fetched(file, "ab", 1, Artifacts.Provenance.PINNED)));
         ClusterSpec spec = PlayedCluster.spec(ClusterDraft.Recovery.empty());
-        Ports ports = new Ports(port(RemoteHosts.class, (name, arguments) -> host), cluster.ports().apis(), artifacts, cluster.ports().network(), cluster.ports().kubeconfigs(), folder);
-        step = new PullImagesStep(spec, spec.firstServer(), StepIds.READY, List.of(new PullImagesStep.Source(download, "metallb-system")), ports);
+        Ports ports = new Ports(
+                port(RemoteHosts.class, (name, arguments) -> host),
+                cluster.ports().apis(),
+                artifacts,
+                cluster.ports().network(),
+                cluster.ports().kubeconfigs(),
+                folder);
+        step = new PullImagesStep(
+                spec,
+                spec.firstServer(),
+                StepIds.READY,
+                List.of(new PullImagesStep.Source(download, "metallb-system")),
+                ports);
     }
 
     private CommandResult answer(RemoteCommand command) {
@@ -74,13 +90,16 @@ class PullImagesStepTest {
         assertEquals(List.of(new Change(Change.Verb.DOWNLOAD, "quay.io/metallb/speaker:1", "node1")), needed.changes());
         step.act(cluster);
         assertEquals(Set.of("quay.io/frr:2", "quay.io/metallb/speaker:1"), onNode);
-        assertEquals("2 images", assertInstanceOf(Probe.Satisfied.class, step.probe(cluster)).evidence());
+        assertEquals(
+                "2 images",
+                assertInstanceOf(Probe.Satisfied.class, step.probe(cluster)).evidence());
     }
 
     @Test
     void whatRunsAlreadyIsNotFetched() throws Exception {
         ObjectRef speaker = new ObjectRef("apps/v1", "DaemonSet", "metallb-system", "speaker");
-        cluster.objects.put(speaker, new LiveObject(speaker, Documents.parse(SPEAKER).getFirst()));
+        cluster.objects.put(
+                speaker, new LiveObject(speaker, Documents.parse(SPEAKER).getFirst()));
         assertInstanceOf(Probe.Satisfied.class, step.probe(cluster));
         assertEquals(List.of(), asked, "its owner may have another version by now");
     }
@@ -90,6 +109,9 @@ class PullImagesStepTest {
         missing = "quay.io/frr:2";
         step.act(cluster);
         assertEquals(Set.of("quay.io/metallb/speaker:1"), onNode);
-        assertTrue(cluster.log.stream().anyMatch(line -> line.startsWith("not pulled: quay.io/frr:2") && line.contains("429")), cluster.log::toString);
+        assertTrue(
+                cluster.log.stream()
+                        .anyMatch(line -> line.startsWith("not pulled: quay.io/frr:2") && line.contains("429")),
+                cluster.log::toString);
     }
 }

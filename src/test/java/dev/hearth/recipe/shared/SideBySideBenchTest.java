@@ -36,7 +36,9 @@ class SideBySideBenchTest {
     private static final int COMPONENTS = 6;
 
     private static ApplyStep step(PlayedApi world, int number, int objects, List<Edge> edges) {
-        List<Manifest> manifests = IntStream.range(0, objects).mapToObj(i -> new Manifest(new ObjectRef("v1", "ConfigMap", "", "c" + i), "x\n")).toList();
+        List<Manifest> manifests = IntStream.range(0, objects)
+                .mapToObj(i -> new Manifest(new ObjectRef("v1", "ConfigMap", "", "c" + i), "x\n"))
+                .toList();
         StepInfo info = NodeStepInfo.onCluster(StepId.of("bench" + number), "traefik", Patience.none("it"), edges);
         return new ApplyStep(info, context -> manifests, PlayedApi.spec(), world.ports());
     }
@@ -53,13 +55,16 @@ class SideBySideBenchTest {
         PlayedApi world = world();
         List<Step> steps = new ArrayList<>(List.of(new Given()));
         for (int i = 0; i < COMPONENTS; i++) {
-            List<Edge> edges = i == 0 ? List.of(Edge.hard(Given.ID, "api")) : List.of(Edge.hard(Given.ID, "api"), Edge.guidance(StepId.of("bench" + (i - 1)), "order"));
+            List<Edge> edges = i == 0
+                    ? List.of(Edge.hard(Given.ID, "api"))
+                    : List.of(Edge.hard(Given.ID, "api"), Edge.guidance(StepId.of("bench" + (i - 1)), "order"));
             steps.add(step(world, i, OBJECTS / COMPONENTS, edges));
         }
         double best = Double.MAX_VALUE;
         for (int round = 0; round < 3; round++) {
             long start = System.nanoTime();
-            var run = new Engine(Clock.system(), Limits.usual()).start(Plan.of(steps, true), Event.Mode.APPLY, new MemoryJournal(), entry -> {}, line -> {});
+            var run = new Engine(Clock.system(), Limits.usual())
+                    .start(Plan.of(steps, true), Event.Mode.APPLY, new MemoryJournal(), entry -> {}, line -> {});
             assertEquals(Event.Outcome.READY, run.await());
             best = Math.min(best, (System.nanoTime() - start) / 1e6);
         }
@@ -68,7 +73,9 @@ class SideBySideBenchTest {
 
     private static void print(String what, double took) {
         double oneByOne = OBJECTS * (double) CALL.toMillis();
-        System.out.printf("%s, %d ms a call: %.0f ms, one after another %.0f ms, ratio %.2f%n", what, CALL.toMillis(), took, oneByOne, took / oneByOne);
+        System.out.printf(
+                "%s, %d ms a call: %.0f ms, one after another %.0f ms, ratio %.2f%n",
+                what, CALL.toMillis(), took, oneByOne, took / oneByOne);
     }
 
     /** What the control plane's steps hand on. */

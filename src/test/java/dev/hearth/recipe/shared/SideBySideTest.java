@@ -26,10 +26,12 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class SideBySideTest {
-    private static final List<Integer> MANY = IntStream.range(0, 5 * SideBySide.WIDTH).boxed().toList();
+    private static final List<Integer> MANY =
+            IntStream.range(0, 5 * SideBySide.WIDTH).boxed().toList();
 
     private static ProblemException rejected(int number) {
-        return Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "x", "object", String.valueOf(number))).asException();
+        return Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "x", "object", String.valueOf(number)))
+                .asException();
     }
 
     @Test
@@ -74,18 +76,20 @@ class SideBySideTest {
     @Test
     void theFirstProblemInOrderIsToldThoughALaterOneCameBefore() {
         CountDownLatch laterFailed = new CountDownLatch(1);
-        ProblemException thrown = assertThrows(ProblemException.class, () -> SideBySide.all(MANY, each -> {
-            if (each == 2) {
-                laterFailed.await();
-            }
-            if (each == 3) {
-                laterFailed.countDown();
-            }
-            if (each >= 2) {
-                throw rejected(each);
-            }
-            return each;
-        }));
+        ProblemException thrown = assertThrows(
+                ProblemException.class,
+                () -> SideBySide.all(MANY, each -> {
+                    if (each == 2) {
+                        laterFailed.await();
+                    }
+                    if (each == 3) {
+                        laterFailed.countDown();
+                    }
+                    if (each >= 2) {
+                        throw rejected(each);
+                    }
+                    return each;
+                }));
         assertEquals("2", thrown.problem().args().get("object"));
     }
 
@@ -94,25 +98,29 @@ class SideBySideTest {
         Set<Integer> begun = ConcurrentHashMap.newKeySet();
         Set<Integer> stopped = ConcurrentHashMap.newKeySet();
         CountDownLatch others = new CountDownLatch(SideBySide.WIDTH - 1);
-        assertThrows(ProblemException.class, () -> SideBySide.all(MANY, each -> {
-            begun.add(each);
-            if (each == 0) {
-                others.await();
-                throw rejected(each);
-            }
-            others.countDown();
-            try {
-                new CountDownLatch(1).await();
-            } catch (InterruptedException e) {
-                stopped.add(each);
-                throw e;
-            }
-            return each;
-        }));
+        assertThrows(
+                ProblemException.class,
+                () -> SideBySide.all(MANY, each -> {
+                    begun.add(each);
+                    if (each == 0) {
+                        others.await();
+                        throw rejected(each);
+                    }
+                    others.countDown();
+                    try {
+                        new CountDownLatch(1).await();
+                    } catch (InterruptedException e) {
+                        stopped.add(each);
+                        throw e;
+                    }
+                    return each;
+                }));
         begun.remove(0);
         assertEquals(begun, stopped);
         // the thread of the failed call may have taken one more before it was told
-        assertTrue(begun.containsAll(MANY.subList(1, SideBySide.WIDTH)) && begun.size() <= SideBySide.WIDTH, begun.toString());
+        assertTrue(
+                begun.containsAll(MANY.subList(1, SideBySide.WIDTH)) && begun.size() <= SideBySide.WIDTH,
+                begun.toString());
     }
 
     @Test
@@ -164,22 +172,35 @@ class SideBySideTest {
         }));
         assertEquals(1, stopped.get());
         assertEquals(Optional.empty(), SideBySide.first(MANY, each -> Optional.empty()));
-        assertEquals("3", assertThrows(ProblemException.class, () -> SideBySide.first(List.of(3), each -> {
-            throw rejected(each);
-        })).problem().args().get("object"));
+        assertEquals(
+                "3",
+                assertThrows(
+                                ProblemException.class,
+                                () -> SideBySide.first(List.of(3), each -> {
+                                    throw rejected(each);
+                                }))
+                        .problem()
+                        .args()
+                        .get("object"));
     }
 
     @Test
     void aFaultComesOutAsItWasThrown() throws Exception {
         IllegalStateException fault = new IllegalStateException("broken");
-        assertSame(fault, assertThrows(IllegalStateException.class, () -> SideBySide.all(List.of(1), each -> {
-            throw fault;
-        })));
+        assertSame(
+                fault,
+                assertThrows(
+                        IllegalStateException.class,
+                        () -> SideBySide.all(List.of(1), each -> {
+                            throw fault;
+                        })));
         List<Thread> threads = Collections.synchronizedList(new java.util.ArrayList<>());
-        assertThrows(IllegalStateException.class, () -> SideBySide.all(MANY, each -> {
-            threads.add(Thread.currentThread());
-            throw fault;
-        }));
+        assertThrows(
+                IllegalStateException.class,
+                () -> SideBySide.all(MANY, each -> {
+                    threads.add(Thread.currentThread());
+                    throw fault;
+                }));
         for (Thread thread : threads) {
             assertTrue(thread.join(Duration.ofSeconds(10)), "none is left behind");
         }

@@ -25,7 +25,8 @@ class UpgradedTest {
     private static final Manifest SERVER = workload("server", "quay.io/argoproj/argocd:v3.1.9");
     private static final Manifest CONTROLLER = workload("controller", "quay.io/argoproj/argocd:v3.1.9");
     private static final Manifest REDIS = workload("redis", "redis:8.2.1-alpine");
-    private static final Manifest SETTINGS = new Manifest(new ObjectRef("v1", "ConfigMap", "argocd", "settings"), "x\n");
+    private static final Manifest SETTINGS =
+            new Manifest(new ObjectRef("v1", "ConfigMap", "argocd", "settings"), "x\n");
     private final PlayedApi world = new PlayedApi();
 
     private static Manifest workload(String name, String image) {
@@ -38,12 +39,21 @@ class UpgradedTest {
     }
 
     private ApplyStep step(Manifest... applied) {
-        return new ApplyStep(NodeStepInfo.onCluster(StepId.of("argo-cd"), "argo-cd", Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(1), "pods"), List.of()),
-                context -> List.of(applied), context -> List.of(REDIS, SERVER, CONTROLLER), PlayedApi.spec(), world.ports());
+        return new ApplyStep(
+                NodeStepInfo.onCluster(
+                        StepId.of("argo-cd"),
+                        "argo-cd",
+                        Patience.upTo(Duration.ofMinutes(1), Duration.ofSeconds(1), "pods"),
+                        List.of()),
+                context -> List.of(applied),
+                context -> List.of(REDIS, SERVER, CONTROLLER),
+                PlayedApi.spec(),
+                world.ports());
     }
 
     private void runs(String argo, String redis) {
-        Stream.of(workload("server", argo), workload("controller", argo), workload("redis", redis)).forEach(each -> world.live(each.ref(), Documents.content(each)));
+        Stream.of(workload("server", argo), workload("controller", argo), workload("redis", redis))
+                .forEach(each -> world.live(each.ref(), Documents.content(each)));
     }
 
     @Test
@@ -51,7 +61,10 @@ class UpgradedTest {
         runs("quay.io/argoproj/argocd:v3.1.10", "redis:8.2.1-alpine");
         world.compared.put(SERVER.ref(), Applied.DIFFERENT);
         world.compared.put(SETTINGS.ref(), Applied.ABSENT);
-        assertEquals("runs v3.1.10, planned v3.1.9", assertInstanceOf(Probe.Satisfied.class, step(SERVER, SETTINGS).probe(world)).evidence());
+        assertEquals(
+                "runs v3.1.10, planned v3.1.9",
+                assertInstanceOf(Probe.Satisfied.class, step(SERVER, SETTINGS).probe(world))
+                        .evidence());
         assertInstanceOf(Probe.Satisfied.class, step(SETTINGS).probe(world));
         world.compared.put(SETTINGS.ref(), Applied.FOREIGN);
         assertInstanceOf(Probe.Impossible.class, step(SERVER, SETTINGS).probe(world));
@@ -60,21 +73,32 @@ class UpgradedTest {
     /** As Renovate does: the rest of the component still follows the plan. */
     @Test
     void anImageThatItsOwnerRaisedInGitHoldsNothingElseUp() throws Exception {
-        Stream.of(workload("server", "quay.io/argoproj/argocd:v3.1.10"), workload("controller", "quay.io/argoproj/argocd:v3.1.10")).forEach(each -> {
-            Map<String, Object> followed = Documents.content(each);
-            Documents.at(followed, "metadata", "annotations").put("argocd.argoproj.io/tracking-id", "argocd:apps/Deployment");
-            world.live(each.ref(), followed);
-            world.compared.put(each.ref(), Applied.DIFFERENT);
-        });
-        world.live(ArgoCd.application("argocd"), Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", "false")))));
+        Stream.of(
+                        workload("server", "quay.io/argoproj/argocd:v3.1.10"),
+                        workload("controller", "quay.io/argoproj/argocd:v3.1.10"))
+                .forEach(each -> {
+                    Map<String, Object> followed = Documents.content(each);
+                    Documents.at(followed, "metadata", "annotations")
+                            .put("argocd.argoproj.io/tracking-id", "argocd:apps/Deployment");
+                    world.live(each.ref(), followed);
+                    world.compared.put(each.ref(), Applied.DIFFERENT);
+                });
+        world.live(
+                ArgoCd.application("argocd"),
+                Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", "false")))));
         world.compared.put(SETTINGS.ref(), Applied.ABSENT);
         assertInstanceOf(Probe.Needed.class, step(SERVER, SETTINGS).probe(world));
     }
 
     /** Older, equal, of another registry, beyond comparison, or only what runs beside it upgraded. */
     @ParameterizedTest
-    @CsvSource({"quay.io/argoproj/argocd:v3.1.9,redis:8.2.1-alpine", "quay.io/argoproj/argocd:v3.1.8,redis:9.0.0", "ghcr.io/argoproj/argocd:v4.0.0,redis:8.2.1-alpine",
-            "quay.io/argoproj/argocd:latest,redis:8.2.1-alpine", "quay.io/argoproj/argocd:v4.0.0@sha256:99aa,redis:8.2.1-alpine"})
+    @CsvSource({
+        "quay.io/argoproj/argocd:v3.1.9,redis:8.2.1-alpine",
+        "quay.io/argoproj/argocd:v3.1.8,redis:9.0.0",
+        "ghcr.io/argoproj/argocd:v4.0.0,redis:8.2.1-alpine",
+        "quay.io/argoproj/argocd:latest,redis:8.2.1-alpine",
+        "quay.io/argoproj/argocd:v4.0.0@sha256:99aa,redis:8.2.1-alpine"
+    })
     void whatIsNoNewerIsRepaired(String argo, String redis) throws Exception {
         runs(argo, redis);
         world.compared.put(SETTINGS.ref(), Applied.ABSENT);

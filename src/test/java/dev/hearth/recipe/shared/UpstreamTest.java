@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class UpstreamTest {
-    @TempDir Path folder;
+    @TempDir
+    Path folder;
+
     private final Download file = new Download("manifest.yaml", "https://example.com/manifest.yaml", null, null);
     private final Artifacts artifacts = PlayedPort.port(Artifacts.class, (name, arguments) -> {
         if (name.equals("fetch")) {
@@ -36,7 +38,8 @@ class UpstreamTest {
     }
 
     private Artifacts.Fetched fetched() throws IOException {
-        return new Artifacts.Fetched(folder.resolve("file"), Files.readString(folder.resolve("file")), 1, Artifacts.Provenance.PINNED);
+        return new Artifacts.Fetched(
+                folder.resolve("file"), Files.readString(folder.resolve("file")), 1, Artifacts.Provenance.PINNED);
     }
 
     private void write(String name) throws IOException {
@@ -44,12 +47,17 @@ class UpstreamTest {
     }
 
     private List<String> names(Object dependsOn) throws Exception {
-        return upstream.manifests(dependsOn, files -> {
-            made++;
-            Map<String, Object> object = files.getFirst().getFirst();
-            Documents.at(object, "data").put("for", String.valueOf(dependsOn));
-            return List.of(Documents.manifest(object));
-        }).stream().map(Manifest::ref).map(ref -> ref.name()).toList();
+        return upstream
+                .manifests(dependsOn, files -> {
+                    made++;
+                    Map<String, Object> object = files.getFirst().getFirst();
+                    Documents.at(object, "data").put("for", String.valueOf(dependsOn));
+                    return List.of(Documents.manifest(object));
+                })
+                .stream()
+                .map(Manifest::ref)
+                .map(ref -> ref.name())
+                .toList();
     }
 
     @Test

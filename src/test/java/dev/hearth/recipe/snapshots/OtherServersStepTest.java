@@ -18,7 +18,9 @@ class OtherServersStepTest {
     void whoTakesASharedAddressLateIsWaitedFor() throws Exception {
         List<Duration> pauses = new ArrayList<>();
         StepContext context = port(StepContext.class, (name, arguments) -> pauses.add((Duration) arguments[0]));
-        new OtherServersStep(PlayedCluster.spec(ClusterDraft.empty().platform().recovery()), new PlayedCluster().ports()).act(context);
+        new OtherServersStep(
+                        PlayedCluster.spec(ClusterDraft.empty().platform().recovery()), new PlayedCluster().ports())
+                .act(context);
         assertTrue(pauses.getFirst().toSeconds() > 29, pauses::toString);
     }
 }

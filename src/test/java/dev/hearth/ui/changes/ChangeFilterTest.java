@@ -23,28 +23,38 @@ class ChangeFilterTest {
         for (String node : List.of("node1", "node2")) {
             Map<String, List<Change>> here = new LinkedHashMap<>();
             here.put("nodes", List.of(new Change(Verb.WRITE, "/etc/sysctl.d/90-hearth.conf", node)));
-            here.put("k3s", List.of(new Change(Verb.WRITE, "/etc/rancher/k3s/config.yaml", node), new Change(Verb.START, "k3s.service", node)));
+            here.put(
+                    "k3s",
+                    List.of(
+                            new Change(Verb.WRITE, "/etc/rancher/k3s/config.yaml", node),
+                            new Change(Verb.START, "k3s.service", node)));
             all.put(node, here);
         }
         return all;
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "''|''|''|desktop:1 node1:3 node2:3",
-        "''|''|'  '|desktop:1 node1:3 node2:3",
-        "node2|''|''|node2:3",
-        "''|k3s|''|node1:2 node2:2",
-        "node1|nodes|''|node1:1",
-        "''|''|k3s|desktop:1 node1:2 node2:2",
-        "''|''|WRITE|node1:2 node2:2",
-        "''|''|config.yaml write node2|node2:1",
-        "''|''|this computer|desktop:1",
-        "desktop|k3s|''|''",
-        "''|''|no such thing|''"
-    })
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "''|''|''|desktop:1 node1:3 node2:3",
+                "''|''|'  '|desktop:1 node1:3 node2:3",
+                "node2|''|''|node2:3",
+                "''|k3s|''|node1:2 node2:2",
+                "node1|nodes|''|node1:1",
+                "''|''|k3s|desktop:1 node1:2 node2:2",
+                "''|''|WRITE|node1:2 node2:2",
+                "''|''|config.yaml write node2|node2:1",
+                "''|''|this computer|desktop:1",
+                "desktop|k3s|''|''",
+                "''|''|no such thing|''"
+            })
     void whatIsLookedForIsLeftInItsOrder(String place, String component, String text, String left) {
         Map<String, Map<String, List<Change>>> found = new ChangeFilter(place, component, text).of(changes(), words);
-        assertEquals(left, found.keySet().stream().map(where -> where + ":" + Dry.count(Map.of(where, found.get(where)))).collect(Collectors.joining(" ")));
+        assertEquals(
+                left,
+                found.keySet().stream()
+                        .map(where -> where + ":" + Dry.count(Map.of(where, found.get(where))))
+                        .collect(Collectors.joining(" ")));
     }
 }

@@ -46,7 +46,8 @@ class LookingTest {
     }
 
     private void begin(Looking looking) {
-        ClusterSpec spec = Optional.ofNullable(ClusterDrafts.check(Samples.draft()).spec()).orElseThrow();
+        ClusterSpec spec =
+                Optional.ofNullable(ClusterDrafts.check(Samples.draft()).spec()).orElseThrow();
         looking.begin(() -> bench.prepare(spec), watcher);
     }
 
@@ -64,7 +65,9 @@ class LookingTest {
         free();
         assertEquals(1, heard.size());
         List<Entry> all = heard.getFirst();
-        assertEquals(LongStream.rangeClosed(1, all.size()).boxed().toList(), all.stream().map(Entry::seq).toList());
+        assertEquals(
+                LongStream.rangeClosed(1, all.size()).boxed().toList(),
+                all.stream().map(Entry::seq).toList());
         assertTrue(Looking.ended(all));
         assertFalse(looking.goesOn());
     }

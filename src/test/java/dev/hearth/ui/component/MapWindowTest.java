@@ -17,7 +17,8 @@ class MapWindowTest {
     void aWindowOnEverySubnetHasAllItsCells() {
         for (int prefix = 16; prefix <= 30; prefix++) {
             MapWindow window = MapWindow.whole(Cidr.around(Ipv4.of("10.0.0.0"), prefix));
-            assertEquals(1 << (32 - prefix), window.grid().rows() * window.grid().columns(), "/" + prefix);
+            assertEquals(
+                    1 << (32 - prefix), window.grid().rows() * window.grid().columns(), "/" + prefix);
             assertEquals(prefix < 24, window.large());
         }
     }
@@ -27,7 +28,10 @@ class MapWindowTest {
         int pointed = 200 * 256 + 64;
         MapWindow closer = whole.zoomed(true, pointed);
         assertEquals(1 << 14, closer.grid().cells());
-        assertEquals(pointed / (double) whole.grid().cells(), (pointed - closer.first()) / (double) closer.grid().cells(), 0.01);
+        assertEquals(
+                pointed / (double) whole.grid().cells(),
+                (pointed - closer.first()) / (double) closer.grid().cells(),
+                0.01);
         MapWindow closest = closer;
         for (int i = 0; i < 9; i++) {
             closest = closest.zoomed(true, pointed);
@@ -59,7 +63,9 @@ class MapWindowTest {
         assertEquals(65_535, seen.scrolled(100_000).last());
         assertEquals(seen, seen.showing(seen.last()));
         assertEquals(seen.scrolled(1), seen.showing(seen.last() + 1));
-        assertEquals(5_000 / seen.grid().columns() * seen.grid().columns(), seen.scrolled(900).showing(5_000).first());
+        assertEquals(
+                5_000 / seen.grid().columns() * seen.grid().columns(),
+                seen.scrolled(900).showing(5_000).first());
     }
 
     @Test

@@ -17,7 +17,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ScrollTest {
     @Test
     void noPictureOfTheContentIsKept() {
-        assertTrue(kept(() -> new ScrollPane(new Label("text"))), "the toolkit keeps one: when it does no more, Scroll can go");
+        assertTrue(
+                kept(() -> new ScrollPane(new Label("text"))),
+                "the toolkit keeps one: when it does no more, Scroll can go");
         assertFalse(kept(() -> new Scroll(new Label("text"))));
     }
 

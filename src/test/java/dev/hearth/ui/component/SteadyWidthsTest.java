@@ -62,7 +62,8 @@ class SteadyWidthsTest {
     private static List<Double> widths(Stage stage, TableView<String> table, double room) {
         Ui.run(() -> table.setPrefSize(room, 200));
         Screenshots.settle(stage);
-        return Ui.get(() -> table.getColumns().stream().map(TableColumn::getWidth).toList());
+        return Ui.get(
+                () -> table.getColumns().stream().map(TableColumn::getWidth).toList());
     }
 
     private static TableView<String> table(double... preferred) {

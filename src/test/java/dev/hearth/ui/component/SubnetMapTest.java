@@ -97,7 +97,10 @@ class SubnetMapTest {
         assertEquals("192.168.1.217", network().traefik());
         mouse("192.168.1.217");
         Keyboard.strike(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.LEFT);
-        assertEquals(List.of("192.168.1.216-192.168.1.237", "192.168.1.217"), List.of(network().pool(), network().traefik()), "Traefik on it holds nobody's end");
+        assertEquals(
+                List.of("192.168.1.216-192.168.1.237", "192.168.1.217"),
+                List.of(network().pool(), network().traefik()),
+                "Traefik on it holds nobody's end");
     }
 
     @Test
@@ -105,7 +108,9 @@ class SubnetMapTest {
         open(Samples.draft());
         mouse("192.168.1.201");
         Keyboard.strike(KeyCode.SHIFT, KeyCode.LEFT, KeyCode.LEFT);
-        assertEquals(List.of("192.168.1.200", "192.168.1.199"), List.of(network().vip(), network().traefik()));
+        assertEquals(
+                List.of("192.168.1.200", "192.168.1.199"),
+                List.of(network().vip(), network().traefik()));
         mouse("192.168.1.199");
         Ui.run(() -> {
             Robot robot = new Robot();
@@ -116,7 +121,10 @@ class SubnetMapTest {
             robot.keyPress(KeyCode.LEFT);
             robot.keyRelease(KeyCode.SHIFT);
         });
-        assertEquals(List.of("192.168.1.199", "192.168.1.200"), List.of(network().vip(), network().traefik()), "what is under the cursor is taken anew");
+        assertEquals(
+                List.of("192.168.1.199", "192.168.1.200"),
+                List.of(network().vip(), network().traefik()),
+                "what is under the cursor is taken anew");
     }
 
     @Test
@@ -136,7 +144,9 @@ class SubnetMapTest {
             Keyboard.strike(KeyCode.ADD);
         }
         assertEquals(256, seen());
-        assertEquals(new SubnetMap.Zoom(false, true), Ui.get(() -> map().zoomProperty().get()));
+        assertEquals(
+                new SubnetMap.Zoom(false, true),
+                Ui.get(() -> map().zoomProperty().get()));
         Keyboard.strike(KeyCode.SHIFT, KeyCode.LEFT);
         assertEquals("10.20.255.199", network().vip());
         Keyboard.strike(KeyCode.CONTROL, KeyCode.HOME);
@@ -170,10 +180,21 @@ class SubnetMapTest {
             List<List<String>> rows = new ArrayList<>();
             for (int row = 0; row < table.getItems().size(); row++) {
                 int at = row;
-                rows.add(table.getColumns().stream().map(column -> (String) column.getCellData(at)).toList());
+                rows.add(table.getColumns().stream()
+                        .map(column -> (String) column.getCellData(at))
+                        .toList());
             }
-            assertEquals(List.of("192.168.1.12", "Conflict: node2, Shared address", ""), rows.stream().filter(row -> row.getFirst().equals("192.168.1.12")).findFirst().orElseThrow());
-            assertEquals(256, table.getItems().stream().mapToInt(run -> ((AddressMap.Run) run).length()).sum());
+            assertEquals(
+                    List.of("192.168.1.12", "Conflict: node2, Shared address", ""),
+                    rows.stream()
+                            .filter(row -> row.getFirst().equals("192.168.1.12"))
+                            .findFirst()
+                            .orElseThrow());
+            assertEquals(
+                    256,
+                    table.getItems().stream()
+                            .mapToInt(run -> ((AddressMap.Run) run).length())
+                            .sum());
         });
         Ui.run(() -> ((ToggleButton) stage.getScene().lookup("#map-as-map")).fire());
         assertTrue(Ui.get(() -> map().isVisible()));
@@ -189,14 +210,20 @@ class SubnetMapTest {
         Ui.run(() -> {
             ((ToggleButton) stage.getScene().lookup("#map-as-table")).fire();
             TableView<?> table = (TableView<?>) stage.getScene().lookup("#map-table");
-            assertEquals(List.of("192.168.1.14–.39 Free", "192.168.1.40 Another device", "192.168.1.41–.99 Free"), IntStream.range(0, table.getItems().size())
-                    .mapToObj(row -> table.getColumns().get(0).getCellData(row) + " " + table.getColumns().get(1).getCellData(row)).toList().subList(6, 9));
+            assertEquals(
+                    List.of("192.168.1.14–.39 Free", "192.168.1.40 Another device", "192.168.1.41–.99 Free"),
+                    IntStream.range(0, table.getItems().size())
+                            .mapToObj(row -> table.getColumns().get(0).getCellData(row) + " "
+                                    + table.getColumns().get(1).getCellData(row))
+                            .toList()
+                            .subList(6, 9));
         });
     }
 
     private void open(ClusterDraft draft) {
         window = Ui.get(() -> TestWindow.on(bench).in(Theme.LIGHT));
-        stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> window.session.begin(draft));
         Screenshots.settle(stage);
     }

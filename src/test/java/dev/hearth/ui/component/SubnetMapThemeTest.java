@@ -31,7 +31,10 @@ class SubnetMapThemeTest {
     void theMapTakesTheColoursOfTheThemeThatIsSwitchedTo() {
         SubnetMap map = new SubnetMap(new PlainWords());
         Stage stage = Ui.get(() -> {
-            map.show(Optional.of(Claims.of(new Lan(Cidr.of("192.168.5.0/24"), null, List.of(), null, null, new TreeMap<>()))), Set.of());
+            map.show(
+                    Optional.of(Claims.of(
+                            new Lan(Cidr.of("192.168.5.0/24"), null, List.of(), null, null, new TreeMap<>()))),
+                    Set.of());
             Stage shown = new Stage();
             shown.setScene(new Scene(new StackPane(map), 480, 480));
             Theme.LIGHT.applyTo(shown.getScene());
@@ -41,12 +44,14 @@ class SubnetMapThemeTest {
         Color light = middle(stage, Theme.LIGHT);
         assertNotEquals(light, middle(stage, Theme.DARK));
         assertEquals(light, middle(stage, Theme.LIGHT));
-        assertTrue(Ui.get(() -> {
-            stage.getScene().getRoot().layout();
-            stage.getScene().getRoot().getStyleClass().add("hearth-dark");
-            stage.getScene().getRoot().applyCss();
-            return map.isNeedsLayout();
-        }), "colours that come after the layout are drawn too");
+        assertTrue(
+                Ui.get(() -> {
+                    stage.getScene().getRoot().layout();
+                    stage.getScene().getRoot().getStyleClass().add("hearth-dark");
+                    stage.getScene().getRoot().applyCss();
+                    return map.isNeedsLayout();
+                }),
+                "colours that come after the layout are drawn too");
         Ui.run(stage::close);
     }
 
@@ -54,13 +59,22 @@ class SubnetMapThemeTest {
     void theMapHasAsManyPixelsAsTheScreen() {
         SubnetMap map = new SubnetMap(new PlainWords());
         Stage stage = Ui.get(() -> {
-            map.show(Optional.of(Claims.of(new Lan(Cidr.of("192.168.5.0/24"), null, List.of(), null, null, new TreeMap<>()))), Set.of());
+            map.show(
+                    Optional.of(Claims.of(
+                            new Lan(Cidr.of("192.168.5.0/24"), null, List.of(), null, null, new TreeMap<>()))),
+                    Set.of());
             return Screenshots.show(Theme.LIGHT, new StackPane(map), 480, 480);
         });
         for (double fineness : new double[] {1, 1.5, 2, 1}) {
             Ui.run(() -> stage.setRenderScaleX(fineness));
             Screenshots.settle(stage);
-            assertEquals(480 * fineness, Ui.get(() -> map.lookupAll("*").stream().filter(Canvas.class::isInstance).mapToDouble(canvas -> canvas.getLayoutBounds().getWidth()).max().orElse(0)));
+            assertEquals(
+                    480 * fineness,
+                    Ui.get(() -> map.lookupAll("*").stream()
+                            .filter(Canvas.class::isInstance)
+                            .mapToDouble(canvas -> canvas.getLayoutBounds().getWidth())
+                            .max()
+                            .orElse(0)));
         }
         Ui.run(stage::close);
     }

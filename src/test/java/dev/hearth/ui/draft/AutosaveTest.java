@@ -49,7 +49,9 @@ class AutosaveTest {
 
         type("attic");
 
-        assertEquals(ProblemCode.STORE_NAME_TAKEN, name.problemProperty().get().orElseThrow().code());
+        assertEquals(
+                ProblemCode.STORE_NAME_TAKEN,
+                name.problemProperty().get().orElseThrow().code());
         assertEquals("home", name.problemProperty().get().orElseThrow().args().get("kept"));
         assertTrue(model.spec().isEmpty());
         assertEquals(List.of("attic", "home"), names().stream().distinct().toList());
@@ -83,7 +85,9 @@ class AutosaveTest {
         bench.listed.add(new Saved("home", Samples.NOW, Optional.of(Samples.NOW), 3, Optional.empty()));
         autosave.open(Samples.draft(), Optional.of(Samples.draft()));
         type("other");
-        assertEquals(ProblemCode.CLUSTER_NAME_FIXED, name.problemProperty().get().orElseThrow().code());
+        assertEquals(
+                ProblemCode.CLUSTER_NAME_FIXED,
+                name.problemProperty().get().orElseThrow().code());
         assertTrue(model.spec().isEmpty());
         assertEquals(List.of("home"), names());
         type("home");
@@ -115,7 +119,8 @@ class AutosaveTest {
         bench.storeProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
         autosave.flush();
         assertEquals(ProblemCode.STORE_UNWRITABLE, heard.getLast().orElseThrow().code());
-        assertEquals("draft", heard.getLast().orElseThrow().args().get("code"), "nobody is told to try what Hearth tries");
+        assertEquals(
+                "draft", heard.getLast().orElseThrow().args().get("code"), "nobody is told to try what Hearth tries");
         bench.storeProblem = Optional.empty();
         autosave.flush();
         assertEquals(Optional.empty(), heard.getLast());
@@ -123,11 +128,20 @@ class AutosaveTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"https://ann:s3cr, https://ann:", "https://ann:s3/cr@git, https://git", "https://ann:s3@cr@git.example.com/a.git, https://git.example.com/a.git", "https://s3cr@git.example.com, https://git.example.com",
-        "https://git:3000/a@b.git, https://git:3000/a@b.git", "https://git:30, https://git:30", "ssh://git@git.example.com/a.git, ssh://git@git.example.com/a.git", "git@git.example.com:a.git, git@git.example.com:a.git"})
+    @CsvSource({
+        "https://ann:s3cr, https://ann:",
+        "https://ann:s3/cr@git, https://git",
+        "https://ann:s3@cr@git.example.com/a.git, https://git.example.com/a.git",
+        "https://s3cr@git.example.com, https://git.example.com",
+        "https://git:3000/a@b.git, https://git:3000/a@b.git",
+        "https://git:30, https://git:30",
+        "ssh://git@git.example.com/a.git, ssh://git@git.example.com/a.git",
+        "git@git.example.com:a.git, git@git.example.com:a.git"
+    })
     void aTokenInAnAddressIsNotSavedWhileItIsTyped(String typed, String saved) {
         autosave.open(Samples.draft(), Optional.empty());
-        model.edit(draft -> draft.withPlatform(draft.platform().withGit(new ClusterDraft.Git("https", typed, "", "", ""))));
+        model.edit(draft ->
+                draft.withPlatform(draft.platform().withGit(new ClusterDraft.Git("https", typed, "", "", ""))));
         autosave.flush();
         assertEquals(saved, bench.saved.getLast().platform().git().place());
         assertEquals(typed, model.get().platform().git().place());
@@ -157,7 +171,9 @@ class AutosaveTest {
         ClusterDraft mine = model.get();
         assertEquals(ProblemCode.STORE_CHANGED, autosave.flush().orElseThrow().code());
         assertEquals(ProblemCode.STORE_CHANGED, heard.getLast().orElseThrow().code());
-        assertEquals(ProblemCode.STORE_CHANGED, assertThrows(ProblemException.class, model::follow).problem().code());
+        assertEquals(
+                ProblemCode.STORE_CHANGED,
+                assertThrows(ProblemException.class, model::follow).problem().code());
         assertEquals(mine, model.get());
         autosave.open(theirs, Optional.of(theirs));
         assertEquals(Optional.empty(), autosave.flush());
@@ -172,7 +188,11 @@ class AutosaveTest {
         model.stillHolds(old);
         bench.save(Samples.draft().without("node3"));
         for (int retry = 0; retry < 2; retry++) {
-            assertEquals(ProblemCode.STORE_CHANGED, assertThrows(ProblemException.class, () -> model.stillHolds(old)).problem().code());
+            assertEquals(
+                    ProblemCode.STORE_CHANGED,
+                    assertThrows(ProblemException.class, () -> model.stillHolds(old))
+                            .problem()
+                            .code());
         }
         model.stillHolds(old.as(Errand.REMOVAL));
     }

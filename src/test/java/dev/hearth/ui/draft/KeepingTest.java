@@ -36,8 +36,10 @@ class KeepingTest {
     private final FakeWorkbench bench = new FakeWorkbench();
     private final FakeKeychain keychain = new FakeKeychain();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final Autosave autosave = new Autosave(bench, draft, Runnable::run, (after, task) -> () -> {}, problem -> {});
-    private final Keeping keeping = new Keeping(keychain, bench, draft, autosave, Runnable::run, task -> background.accept(task));
+    private final Autosave autosave =
+            new Autosave(bench, draft, Runnable::run, (after, task) -> () -> {}, problem -> {});
+    private final Keeping keeping =
+            new Keeping(keychain, bench, draft, autosave, Runnable::run, task -> background.accept(task));
 
     @BeforeEach
     void open() {
@@ -78,7 +80,14 @@ class KeepingTest {
         bench.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
         tick(true);
         String name = draft.get().name();
-        assertEquals(Map.of(name, entry(draft.get(), Map.of(SUDO, Secret.of("one"), SecretRef.dnsCredential(), Secret.of("key")))), keychain.entries, "the nodes' once, for all");
+        assertEquals(
+                Map.of(
+                        name,
+                        entry(
+                                draft.get(),
+                                Map.of(SUDO, Secret.of("one"), SecretRef.dnsCredential(), Secret.of("key")))),
+                keychain.entries,
+                "the nodes' once, for all");
         int asked = keychain.asked;
         keeping.settle();
         assertEquals(asked, keychain.asked, "nothing new");
@@ -87,7 +96,10 @@ class KeepingTest {
         assertEquals(Secret.of("two"), keychain.entries.get(name).get(SUDO));
         tick(false);
         assertEquals(Map.of(), keychain.entries);
-        assertEquals(Secret.of("key"), bench.find(SecretRef.dnsCredential()).orElseThrow(), "Hearth still has it until it is closed");
+        assertEquals(
+                Secret.of("key"),
+                bench.find(SecretRef.dnsCredential()).orElseThrow(),
+                "Hearth still has it until it is closed");
     }
 
     @Test
@@ -100,7 +112,8 @@ class KeepingTest {
     @Test
     void anOpenedClusterHasItsPasswordsAndTheNextOneHasNot() {
         String name = Samples.draft().name();
-        keychain.entries.put(name, entry(Samples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("old"))));
+        keychain.entries.put(
+                name, entry(Samples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("old"))));
         bench.put(SecretRef.gitToken(), Secret.of("typed"));
         open(Samples.draft());
         assertTrue(draft.keptProperty().get().wanted());
@@ -108,7 +121,9 @@ class KeepingTest {
         assertEquals(Optional.of(Secret.of("kept")), bench.find(SUDO));
         assertEquals(Optional.of(Secret.of("typed")), bench.find(SecretRef.gitToken()), "what was typed counts more");
         keeping.settle();
-        assertEquals(entry(Samples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("typed"))), keychain.entries.get(name));
+        assertEquals(
+                entry(Samples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("typed"))),
+                keychain.entries.get(name));
         open(Samples.draft().withName("cabin"));
         assertFalse(draft.keptProperty().get().wanted());
         assertEquals(Optional.empty(), bench.find(SUDO));
@@ -118,8 +133,19 @@ class KeepingTest {
     @Test
     void anEditedPlanFileGetsNothingForPlacesThatItAloneNames() {
         ClusterDraft kept = Samples.draft();
-        keychain.entries.put(kept.name(), entry(kept, Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("kept"), SecretRef.dnsCredential(), Secret.of("kept"))));
-        ClusterDraft edited = kept.withPlatform(kept.platform().withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", "")));
+        keychain.entries.put(
+                kept.name(),
+                entry(
+                        kept,
+                        Map.of(
+                                SUDO,
+                                Secret.of("kept"),
+                                SecretRef.gitToken(),
+                                Secret.of("kept"),
+                                SecretRef.dnsCredential(),
+                                Secret.of("kept"))));
+        ClusterDraft edited = kept.withPlatform(kept.platform()
+                .withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", "")));
         autosave.open(edited, Optional.of(kept));
         keeping.opened(false);
         assertEquals(Optional.of(Secret.of("kept")), bench.find(SUDO));
@@ -144,10 +170,15 @@ class KeepingTest {
         secrets.put(credential, Secret.of("new"));
         secrets.put(SecretRef.gitToken(), Secret.of("token"));
         keeping.settle();
-        assertEquals(entry(draft.get(), Map.of(SecretRef.gitToken(), Secret.of("token"))), keychain.entries.get(name), "it is asked for again");
+        assertEquals(
+                entry(draft.get(), Map.of(SecretRef.gitToken(), Secret.of("token"))),
+                keychain.entries.get(name),
+                "it is asked for again");
         for (Event.Outcome outcome : List.of(Event.Outcome.FAILED, Event.Outcome.READY)) {
             assertEquals(Optional.of(Secret.of("new")), secrets.typed(credential));
-            draft.ranProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true)).on(new Entry(1, Samples.NOW, new Event.RunEnded(outcome, Duration.ZERO)))));
+            draft.ranProperty()
+                    .set(Optional.of(RunState.of(Plan.of(List.of(), true))
+                            .on(new Entry(1, Samples.NOW, new Event.RunEnded(outcome, Duration.ZERO)))));
         }
         assertEquals(Secret.of("new"), keychain.entries.get(name).get(credential));
         assertEquals(Optional.empty(), secrets.typed(credential), "the cluster may get another one from now on");
@@ -166,7 +197,9 @@ class KeepingTest {
         bench.forget(SUDO);
         open(Samples.draft().withName("cabin"));
         work(slow);
-        assertEquals(Map.of("house", entry(Samples.draft(), Map.of(SUDO, Secret.of("home's"))), "cabin", cabin), keychain.entries);
+        assertEquals(
+                Map.of("house", entry(Samples.draft(), Map.of(SUDO, Secret.of("home's"))), "cabin", cabin),
+                keychain.entries);
         assertEquals(Optional.of(Secret.of("cabin's")), bench.find(SUDO));
 
         tick(false);

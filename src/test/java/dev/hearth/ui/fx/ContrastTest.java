@@ -13,9 +13,11 @@ import org.junit.jupiter.api.Test;
 /** Every word can be read on its ground, in both themes: at least 4.5 to 1 (WCAG 2.2, 1.4.3). */
 class ContrastTest {
     private static final double LEAST = 4.5;
-    private static final List<String> GROUNDS = List.of("-color-bg-default", "-color-bg-subtle", "-color-bg-inset", "-hearth-page", "-hearth-card");
+    private static final List<String> GROUNDS =
+            List.of("-color-bg-default", "-color-bg-subtle", "-color-bg-inset", "-hearth-page", "-hearth-card");
     private static final List<String> STATES = List.of("running", "done", "needed", "warn", "failed", "skipped");
-    private static final List<String> OWNERS = List.of("network", "gateway", "dns", "desktop", "node", "vip", "pool", "traefik", "conflict");
+    private static final List<String> OWNERS =
+            List.of("network", "gateway", "dns", "desktop", "node", "vip", "pool", "traefik", "conflict");
 
     /** Texts by the grounds that they stand on. */
     private static Map<String, List<String>> pairs() {
@@ -30,7 +32,12 @@ class ContrastTest {
             }
         }
         // How well nodes reach each other.
-        pairs.get("-color-fg-default").addAll(List.of("-color-success-subtle", "-color-accent-subtle", "-color-warning-subtle", "-color-danger-subtle"));
+        pairs.get("-color-fg-default")
+                .addAll(List.of(
+                        "-color-success-subtle",
+                        "-color-accent-subtle",
+                        "-color-warning-subtle",
+                        "-color-danger-subtle"));
         pairs.get("-color-fg-muted").addAll(List.of("-hearth-owner-free", "-color-accent-subtle"));
         pairs.get("-color-fg-default").addAll(List.of("-color-neutral-muted", "-hearth-chosen"));
         pairs.put("-color-fg-subtle", List.of("-color-bg-default"));
@@ -40,7 +47,9 @@ class ContrastTest {
             pairs.put("-hearth-" + state, new ArrayList<>(grounds));
             pairs.get("-hearth-" + state).add("-hearth-" + state + "-bg");
         }
-        pairs.put("-hearth-on-owner", OWNERS.stream().map(owner -> "-hearth-owner-" + owner).toList());
+        pairs.put(
+                "-hearth-on-owner",
+                OWNERS.stream().map(owner -> "-hearth-owner-" + owner).toList());
         pairs.put("-hearth-on-free", List.of("-hearth-owner-free"));
         pairs.put("-hearth-on-dhcp", List.of("-hearth-owner-dhcp"));
         pairs.put("-color-fg-emphasis", List.of("-color-accent-emphasis", "-color-danger-emphasis"));

@@ -45,7 +45,10 @@ class HintTest {
     }
 
     private static List<String> seen() {
-        return Ui.get(() -> Window.getWindows().stream().filter(Tooltip.class::isInstance).map(window -> ((Tooltip) window).getText()).toList());
+        return Ui.get(() -> Window.getWindows().stream()
+                .filter(Tooltip.class::isInstance)
+                .map(window -> ((Tooltip) window).getText())
+                .toList());
     }
 
     private void point(Label at) {

@@ -28,7 +28,10 @@ class InboxTest {
         assertTrue(inbox.add(5));
     }
 
-    /** Whoever adds while the last look finds nothing must not be left alone with it; the rounds try each moment around it. */
+    /**
+     * Whoever adds while the last look finds nothing must not be left alone with it; the rounds try each moment around
+     * it.
+     */
     @Test
     void nothingIsForgottenBetweenTwoThreads() throws Exception {
         try (ExecutorService window = Executors.newSingleThreadExecutor()) {

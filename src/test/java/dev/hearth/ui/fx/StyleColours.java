@@ -20,7 +20,8 @@ final class StyleColours {
 
     static StyleColours of(Theme theme) throws IOException {
         StyleColours colours = new StyleColours();
-        colours.take(read("/atlantafx/base/theme/primer-" + (theme == Theme.LIGHT ? "light" : "dark") + ".css"), ".root");
+        colours.take(
+                read("/atlantafx/base/theme/primer-" + (theme == Theme.LIGHT ? "light" : "dark") + ".css"), ".root");
         String own = read("/dev/hearth/ui/hearth.css");
         colours.take(own, ".root.hearth");
         if (theme == Theme.DARK) {
@@ -36,7 +37,8 @@ final class StyleColours {
     }
 
     private void take(String sheet, String selector) {
-        Matcher block = Pattern.compile("(?m)^" + Pattern.quote(selector) + " \\{([^}]*)}").matcher(sheet);
+        Matcher block = Pattern.compile("(?m)^" + Pattern.quote(selector) + " \\{([^}]*)}")
+                .matcher(sheet);
         if (!block.find()) {
             throw new AssertionError("no " + selector);
         }
@@ -57,7 +59,8 @@ final class StyleColours {
     }
 
     /**
-     * How well a colour can be told from its ground, 1 to 21 (WCAG 2.2, "contrast ratio"). What is seen through lies on the page.
+     * How well a colour can be told from its ground, 1 to 21 (WCAG 2.2, "contrast ratio"). What is seen through lies on
+     * the page.
      */
     double contrast(String text, String ground) {
         Color page = colour("-color-bg-default");
@@ -68,11 +71,14 @@ final class StyleColours {
     }
 
     private static Color over(Color colour, Color ground) {
-        return ground.interpolate(new Color(colour.getRed(), colour.getGreen(), colour.getBlue(), 1), colour.getOpacity());
+        return ground.interpolate(
+                new Color(colour.getRed(), colour.getGreen(), colour.getBlue(), 1), colour.getOpacity());
     }
 
     private static double luminance(Color colour) {
-        return 0.2126 * linear(colour.getRed()) + 0.7152 * linear(colour.getGreen()) + 0.0722 * linear(colour.getBlue());
+        return 0.2126 * linear(colour.getRed())
+                + 0.7152 * linear(colour.getGreen())
+                + 0.0722 * linear(colour.getBlue());
     }
 
     private static double linear(double part) {

@@ -21,7 +21,8 @@ class ThemeTest {
     @Test
     void bringsItsOwnFonts() {
         Ui.run(Fonts::load);
-        assertTrue(Ui.get(Font::getFamilies).containsAll(List.of("Inter", "Inter Medium", "Inter Semi Bold", "JetBrains Mono")));
+        assertTrue(Ui.get(Font::getFamilies)
+                .containsAll(List.of("Inter", "Inter Medium", "Inter Semi Bold", "JetBrains Mono")));
     }
 
     @Test

@@ -17,17 +17,33 @@ class GraphModelTest {
     void groupsTheRecipeByComponentAndNode() {
         GraphModel model = GraphModel.of(SamplePlan.servers(3));
         assertEquals(List.of("cluster", "node1", "node2", "node3"), model.lanes());
-        assertEquals(new TreeSet<>(List.of(
-                        "downloads@cluster", "nodes@node1", "nodes@node2", "nodes@node3", "k3s@node1", "k3s@node1#2", "k3s@node2", "k3s@node3",
-                        "k3s@cluster", "kube-vip@cluster", "join@node2", "join@node3", "finish@cluster")),
-                new TreeSet<>(model.groups().stream().map(group -> name(model, group.index())).toList()),
+        assertEquals(
+                new TreeSet<>(List.of(
+                        "downloads@cluster",
+                        "nodes@node1",
+                        "nodes@node2",
+                        "nodes@node3",
+                        "k3s@node1",
+                        "k3s@node1#2",
+                        "k3s@node2",
+                        "k3s@node3",
+                        "k3s@cluster",
+                        "kube-vip@cluster",
+                        "join@node2",
+                        "join@node3",
+                        "finish@cluster")),
+                new TreeSet<>(model.groups().stream()
+                        .map(group -> name(model, group.index()))
+                        .toList()),
                 "k3s on node1 has a second part, because the credentials come between its start and its being Ready");
     }
 
     @Test
     void leavesOutWhatFollows() {
         GraphModel model = GraphModel.of(SamplePlan.servers(3));
-        List<String> links = model.links().stream().map(link -> name(model, link.from()) + ">" + name(model, link.to()) + (link.hard() ? "" : "?")).toList();
+        List<String> links = model.links().stream()
+                .map(link -> name(model, link.from()) + ">" + name(model, link.to()) + (link.hard() ? "" : "?"))
+                .toList();
         assertTrue(links.contains("kube-vip@cluster>join@node2"), links.toString());
         assertTrue(links.contains("k3s@node1#2>kube-vip@cluster?"), links.toString());
         assertFalse(links.contains("kube-vip@cluster>join@node3"), "it follows from the join before: " + links);
@@ -39,7 +55,10 @@ class GraphModelTest {
         Link both = new Link(0, 1, Edge.Strength.HARD, List.of("edge.a"));
         Link advice = new Link(1, 2, Edge.Strength.GUIDANCE, List.of("edge.b"));
         Link far = new Link(0, 2, Edge.Strength.HARD, List.of("edge.c"));
-        assertEquals(List.of(both, advice, far), Reduction.of(List.of(both, advice, far), false), "guidance does not stand in for a hard link");
+        assertEquals(
+                List.of(both, advice, far),
+                Reduction.of(List.of(both, advice, far), false),
+                "guidance does not stand in for a hard link");
         assertEquals(List.of(both, advice), Reduction.of(List.of(both, advice, far), true), "unless it holds");
         Link farAdvice = new Link(0, 2, Edge.Strength.GUIDANCE, List.of("edge.c"));
         assertEquals(List.of(both, advice), Reduction.of(List.of(both, advice, farAdvice), false));
@@ -69,8 +88,11 @@ class GraphModelTest {
             for (int step = 0; step < plan.size(); step++) {
                 int group = model.groupOf(step).index();
                 for (Edge edge : plan.info(step).edges()) {
-                    int from = model.groupOf(plan.ordinal(edge.on()).orElseThrow()).index();
-                    assertTrue(from == group || model.upstream(group).get(from), where + ": reduction lost " + from + " before " + group);
+                    int from =
+                            model.groupOf(plan.ordinal(edge.on()).orElseThrow()).index();
+                    assertTrue(
+                            from == group || model.upstream(group).get(from),
+                            where + ": reduction lost " + from + " before " + group);
                     assertTrue(from == group || model.downstream(from).get(group), where);
                 }
             }

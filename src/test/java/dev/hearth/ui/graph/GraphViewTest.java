@@ -49,12 +49,14 @@ class GraphViewTest {
         GraphView graph = show();
         Node box = box(graph, "node1/start-server");
         List<Bounds> before = places(graph);
-        Ui.run(() -> plan.steps().forEach(step -> graph.show(ordinal(step.info().id().value()), StepStatus.DONE, "")));
+        Ui.run(() ->
+                plan.steps().forEach(step -> graph.show(ordinal(step.info().id().value()), StepStatus.DONE, "")));
         assertTrue(has(box, "done"));
         assertFalse(has(box, "waiting"));
         Ui.run(() -> graph.show(ordinal("node1/config"), StepStatus.FAILED, ""));
         assertTrue(has(box, "failed"), "one failed step makes its group failed");
-        assertEquals("k3s, node1, Failed · 5 of 6".replace("5 of 6", ready("node1/config")), Ui.get(box::getAccessibleText));
+        assertEquals(
+                "k3s, node1, Failed · 5 of 6".replace("5 of 6", ready("node1/config")), Ui.get(box::getAccessibleText));
         assertEquals(before, places(graph));
     }
 
@@ -71,7 +73,10 @@ class GraphViewTest {
         assertTrue(height(graph, group) > high + 60);
         Ui.run(() -> graph.select(ordinal("node1/upload-k3s")));
         press(graph, KeyCode.DOWN);
-        assertEquals(1, model.groupOf(picked.getLast()).steps().indexOf(picked.getLast()), "in an unfolded group the arrow goes to its next step");
+        assertEquals(
+                1,
+                model.groupOf(picked.getLast()).steps().indexOf(picked.getLast()),
+                "in an unfolded group the arrow goes to its next step");
         press(graph, KeyCode.SPACE);
         assertEquals(high, height(graph, group));
     }
@@ -81,8 +86,27 @@ class GraphViewTest {
         GraphView graph = show();
         int group = model.groupOf(ordinal("node1/config")).index();
         double high = height(graph, group);
-        Ui.run(() -> Event.fireEvent(graph.lookup("#graph-fold-" + group), new MouseEvent(MouseEvent.MOUSE_CLICKED, 1, 1, 1, 1, MouseButton.PRIMARY, 1,
-                false, false, false, false, false, false, false, false, false, true, null)));
+        Ui.run(() -> Event.fireEvent(
+                graph.lookup("#graph-fold-" + group),
+                new MouseEvent(
+                        MouseEvent.MOUSE_CLICKED,
+                        1,
+                        1,
+                        1,
+                        1,
+                        MouseButton.PRIMARY,
+                        1,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        true,
+                        null)));
         assertTrue(height(graph, group) > high + 60);
         assertEquals(List.of(), picked, "to look into a group is not to choose one of its steps");
         Ui.run(() -> graph.lookup("#graph-fold-" + group).executeAccessibleAction(AccessibleAction.FIRE));
@@ -129,9 +153,12 @@ class GraphViewTest {
     @Test
     void aLanesNameEndsWhereTheRingOfItsBoxesBegins() {
         GraphView graph = show();
-        List<Bounds> names = Ui.get(() -> graph.lookupAll(".graph-lane-name").stream().map(Node::getBoundsInParent).toList());
+        List<Bounds> names = Ui.get(() -> graph.lookupAll(".graph-lane-name").stream()
+                .map(Node::getBoundsInParent)
+                .toList());
         for (Bounds box : places(graph)) {
-            Bounds ring = new BoundingBox(box.getMinX() - 2.9, box.getMinY() - 2.9, box.getWidth() + 5.8, box.getHeight() + 5.8);
+            Bounds ring = new BoundingBox(
+                    box.getMinX() - 2.9, box.getMinY() - 2.9, box.getWidth() + 5.8, box.getHeight() + 5.8);
             assertEquals(List.of(), names.stream().filter(ring::intersects).toList());
         }
     }
@@ -156,8 +183,11 @@ class GraphViewTest {
     @CsvSource({"1006,262", "750,230"})
     void allOfAClusterIsSeenInWhateverRoomThereIsUntilTheUserZooms(int width, int height) throws Exception {
         try (PlayedBench bench = new PlayedBench(new PlayedClock())) {
-            Plan whole = bench.prepare(Objects.requireNonNull(bench.check(bench.firstDraft()).spec())).plan();
-            GraphView graph = Ui.get(() -> new GraphView(GraphModel.of(whole), whole, new PlanWords(Texts.in(Locale.ENGLISH)), new LaneLayout()));
+            Plan whole = bench.prepare(Objects.requireNonNull(
+                            bench.check(bench.firstDraft()).spec()))
+                    .plan();
+            GraphView graph = Ui.get(() -> new GraphView(
+                    GraphModel.of(whole), whole, new PlanWords(Texts.in(Locale.ENGLISH)), new LaneLayout()));
             Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new StackPane(graph), width, 500));
             Screenshots.settle(stage);
             assertEquals(List.of(), outside(graph));
@@ -175,7 +205,12 @@ class GraphViewTest {
     @Test
     void aGraphWhoseWindowClosesIsNotStyledAnyMore() {
         Ui.run(() -> {
-            Stage stage = Screenshots.show(Theme.LIGHT, new StackPane(new GraphView(model, plan, new PlanWords(Texts.in(Locale.ENGLISH)), new LaneLayout())), 1200, 700);
+            Stage stage = Screenshots.show(
+                    Theme.LIGHT,
+                    new StackPane(
+                            new GraphView(model, plan, new PlanWords(Texts.in(Locale.ENGLISH)), new LaneLayout())),
+                    1200,
+                    700);
             UiThread.later(stage::close);
         });
         Ui.run(() -> {});
@@ -190,12 +225,17 @@ class GraphViewTest {
 
     /** Boxes that are not seen whole. */
     private static List<String> outside(GraphView graph) {
-        return Ui.get(() -> graph.lookupAll(".graph-box").stream().filter(box -> !graph.getLayoutBounds().contains(graph.sceneToLocal(box.localToScene(box.getLayoutBounds()))))
-                .map(Node::getAccessibleText).toList());
+        return Ui.get(() -> graph.lookupAll(".graph-box").stream()
+                .filter(box ->
+                        !graph.getLayoutBounds().contains(graph.sceneToLocal(box.localToScene(box.getLayoutBounds()))))
+                .map(Node::getAccessibleText)
+                .toList());
     }
 
     private static double wide(GraphView graph) {
-        return Ui.get(() -> graph.lookup(".graph-box").localToScene(graph.lookup(".graph-box").getLayoutBounds()).getWidth());
+        return Ui.get(() -> graph.lookup(".graph-box")
+                .localToScene(graph.lookup(".graph-box").getLayoutBounds())
+                .getWidth());
     }
 
     private GraphView graph() {
@@ -213,7 +253,10 @@ class GraphViewTest {
 
     /** Without the glow of the one that has the focus, which comes when the toolkit likes. */
     private List<Bounds> places(GraphView graph) {
-        return Ui.get(() -> model.groups().stream().map(group -> graph.lookup("#graph-group-" + group.index())).map(box -> box.localToParent(box.getLayoutBounds())).toList());
+        return Ui.get(() -> model.groups().stream()
+                .map(group -> graph.lookup("#graph-group-" + group.index()))
+                .map(box -> box.localToParent(box.getLayoutBounds()))
+                .toList());
     }
 
     private String ready(String id) {
@@ -222,7 +265,8 @@ class GraphViewTest {
     }
 
     private Node box(GraphView graph, String id) {
-        return Ui.get(() -> graph.lookup("#graph-group-" + model.groupOf(ordinal(id)).index()));
+        return Ui.get(
+                () -> graph.lookup("#graph-group-" + model.groupOf(ordinal(id)).index()));
     }
 
     private static double height(GraphView graph, int group) {
@@ -243,6 +287,7 @@ class GraphViewTest {
     }
 
     private static void press(GraphView graph, KeyCode code) {
-        Ui.run(() -> Event.fireEvent(graph, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false)));
+        Ui.run(() ->
+                Event.fireEvent(graph, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false)));
     }
 }

@@ -49,17 +49,27 @@ class GroupNamesTest {
     @ValueSource(strings = {"keep", "overlap"})
     void eachPartOfAComponentIsCalledByWhatItDoes(String order) throws Exception {
         List<Group> groups = GraphModel.of(plan(order)).groups();
-        List<String> numbered = groups.stream().filter(group -> group.part() > 1)
-                .filter(group -> words.group(group).equals(numbered(group))).map(group -> words.groupInLane(group) + " begins with " + group.begins()).toList();
+        List<String> numbered = groups.stream()
+                .filter(group -> group.part() > 1)
+                .filter(group -> words.group(group).equals(numbered(group)))
+                .map(group -> words.groupInLane(group) + " begins with " + group.begins())
+                .toList();
         assertEquals(List.of(), numbered);
         Set<String> seen = new HashSet<>();
-        assertEquals(List.of(), groups.stream().map(words::groupInLane).filter(name -> !seen.add(name)).toList());
+        assertEquals(
+                List.of(),
+                groups.stream()
+                        .map(words::groupInLane)
+                        .filter(name -> !seen.add(name))
+                        .toList());
     }
 
     @Test
     void eachComponentHasAPictureOfItsOwn() throws Exception {
         Map<Icon, String> taken = new TreeMap<>();
-        Set<String> components = new HashSet<>(GraphModel.of(plan("keep")).groups().stream().map(Group::component).toList());
+        Set<String> components = new HashSet<>(GraphModel.of(plan("keep")).groups().stream()
+                .map(Group::component)
+                .toList());
         components.add("removal");
         assertTrue(components.contains("argo-cd"), components::toString);
         for (String component : components) {
@@ -86,19 +96,24 @@ class GroupNamesTest {
     }
 
     private String numbered(Group group) {
-        return texts.get("graph.part", Map.of("title", words.component(group.component()), "part", Integer.toString(group.part())));
+        return texts.get(
+                "graph.part",
+                Map.of("title", words.component(group.component()), "part", Integer.toString(group.part())));
     }
 
     private static Plan plan(String order) throws Exception {
         try (PlayedBench bench = new PlayedBench(new PlayedClock())) {
             ClusterDraft draft = bench.firstDraft();
             Advanced was = draft.advanced();
-            Checked checked = bench.check(draft
-                    .withAdvanced(new Advanced(was.mirror(), was.releases(), order, was.registries(), was.acme()))
-                    .withPlatform(draft.platform()
-                            .withCertificates(new Certificates("home.example.com", "", "private-ca", Route53.empty(), Rfc2136.empty()))
-                            .withGit(new Git("ssh", "git@git.home.arpa:ann/home.git", "", "", "", ""))));
-            return bench.prepare(Objects.requireNonNull(checked.spec(), () -> checked.problems().toString())).plan();
+            Checked checked = bench.check(
+                    draft.withAdvanced(new Advanced(was.mirror(), was.releases(), order, was.registries(), was.acme()))
+                            .withPlatform(draft.platform()
+                                    .withCertificates(new Certificates(
+                                            "home.example.com", "", "private-ca", Route53.empty(), Rfc2136.empty()))
+                                    .withGit(new Git("ssh", "git@git.home.arpa:ann/home.git", "", "", "", ""))));
+            return bench.prepare(Objects.requireNonNull(
+                            checked.spec(), () -> checked.problems().toString()))
+                    .plan();
         }
     }
 }

@@ -38,18 +38,39 @@ public final class SamplePlan {
         for (int i = 1; i <= servers; i++) {
             plan.files("node" + i, i == 1);
         }
-        plan.add("node1/start-server", "k3s", "node1", 40, hard("node1/config", "config"), hard("node1/install", "unit"), guidance("node1/prepare", "limits"));
+        plan.add(
+                "node1/start-server",
+                "k3s",
+                "node1",
+                40,
+                hard("node1/config", "config"),
+                hard("node1/install", "unit"),
+                guidance("node1/prepare", "limits"));
         plan.add("cluster/credentials", "k3s", null, 5, hard("node1/start-server", "server"));
         plan.add("node1/ready", "k3s", "node1", 30, hard("cluster/credentials", "api"));
-        plan.add("cluster/kube-vip", "kube-vip", null, 20, hard("cluster/credentials", "api"), guidance("node1/ready", "ready"));
+        plan.add(
+                "cluster/kube-vip",
+                "kube-vip",
+                null,
+                20,
+                hard("cluster/credentials", "api"),
+                guidance("node1/ready", "ready"));
         plan.add("cluster/vip", "kube-vip", null, 15, hard("cluster/kube-vip", "objects"));
         plan.add("desktop/kubeconfig", "finish", null, 2, hard("cluster/vip", "vip"));
         List<Edge> last = new ArrayList<>(List.of(hard("desktop/kubeconfig", "vip"), hard("node1/ready", "ready")));
         for (int i = 2; i <= servers; i++) {
             String node = "node" + i;
             String before = i == 2 ? "node1/ready" : "node" + (i - 1) + "/join-server";
-            plan.add(node + "/join-server", "join", node, 45, hard("cluster/vip", "vip"), hard(before, "learner"), hard(node + "/config", "config"),
-                    hard(node + "/install", "unit"), guidance(node + "/prepare", "limits"));
+            plan.add(
+                    node + "/join-server",
+                    "join",
+                    node,
+                    45,
+                    hard("cluster/vip", "vip"),
+                    hard(before, "learner"),
+                    hard(node + "/config", "config"),
+                    hard(node + "/install", "unit"),
+                    guidance(node + "/prepare", "limits"));
             last.add(hard(node + "/join-server", "members"));
         }
         plan.add("cluster/verify", "finish", null, 5, last.toArray(Edge[]::new));
@@ -57,13 +78,25 @@ public final class SamplePlan {
     }
 
     private void files(String node, boolean first) {
-        add(node + "/upload-k3s", "k3s", node, 15, hard("desktop/download-k3s", "file"), hard(node + "/facts", "facts"));
+        add(
+                node + "/upload-k3s",
+                "k3s",
+                node,
+                15,
+                hard("desktop/download-k3s", "file"),
+                hard(node + "/facts", "facts"));
         List<Edge> config = new ArrayList<>(List.of(hard(node + "/facts", "facts")));
         if (!first) {
             config.add(hard("cluster/credentials", "token"));
         }
         add(node + "/config", "k3s", node, 2, config.toArray(Edge[]::new));
-        add(node + "/install", "k3s", node, 4, hard(node + "/upload-k3s", "binary"), hard("desktop/download-installer", "file"));
+        add(
+                node + "/install",
+                "k3s",
+                node,
+                4,
+                hard(node + "/upload-k3s", "binary"),
+                hard("desktop/download-installer", "file"));
     }
 
     /** Random steps of random components on up to five lanes, with random edges. */
@@ -79,7 +112,12 @@ public final class SamplePlan {
                 edges.add(random.nextBoolean() ? Edge.hard(on, "edge.x") : Edge.guidance(on, "edge.y"));
             }
             int lane = random.nextInt(lanes);
-            plan.add("s" + i, "c" + random.nextInt(components), lane == 0 ? null : "node" + lane, 1 + random.nextInt(60), edges.toArray(Edge[]::new));
+            plan.add(
+                    "s" + i,
+                    "c" + random.nextInt(components),
+                    lane == 0 ? null : "node" + lane,
+                    1 + random.nextInt(60),
+                    edges.toArray(Edge[]::new));
         }
         return Plan.of(plan.steps, random.nextBoolean());
     }
@@ -93,7 +131,12 @@ public final class SamplePlan {
     }
 
     private void add(String id, String component, @Nullable String node, long usually, Edge... edges) {
-        StepInfo info = new StepInfo(StepId.of(id), component, node, List.of(edges), Set.of(),
+        StepInfo info = new StepInfo(
+                StepId.of(id),
+                component,
+                node,
+                List.of(edges),
+                Set.of(),
                 Patience.upTo(Duration.ofMinutes(5), Duration.ofSeconds(usually), id));
         steps.add(new Step() {
             @Override

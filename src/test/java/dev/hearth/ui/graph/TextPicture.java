@@ -15,6 +15,7 @@ final class TextPicture {
     private static final int UP = 8;
     /** By the sum of the directions that a line goes to from a character. */
     private static final String STROKES = " ╶╷┌╴─┐┬╵└│├┘┴┤┼";
+
     private static final double WIDE = 7;
     private static final double HIGH = 10;
 
@@ -94,6 +95,8 @@ final class TextPicture {
             }
             text.append(line.toString().stripTrailing()).append('\n');
         }
-        return Arrays.stream(text.toString().split("\n")).filter(line -> !line.isBlank()).reduce("", (a, b) -> a + b + "\n");
+        return Arrays.stream(text.toString().split("\n"))
+                .filter(line -> !line.isBlank())
+                .reduce("", (a, b) -> a + b + "\n");
     }
 }

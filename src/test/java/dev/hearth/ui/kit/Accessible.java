@@ -23,8 +23,12 @@ import javafx.scene.control.TreeView;
 
 /** Walks a scene and names the controls that a test or a screen reader could not find. */
 public final class Accessible {
-    /** Buttons whose word and picture say all: they lead through the window, give up, unfold, or add a row to be filled in. */
-    private static final Pattern PLAIN = Pattern.compile("(back|next|theme|practice|unsaved|(step|open|welcome|story|add|graph|unsaved|problem|figures|accept-each|review-go|cluster-asked)-.+|.+-(show|more|fold|choose|copy|open|back|cancel|close|refuse)|(adoption|kit-opening)-next)");
+    /**
+     * Buttons whose word and picture say all: they lead through the window, give up, unfold, or add a row to be filled
+     * in.
+     */
+    private static final Pattern PLAIN = Pattern.compile(
+            "(back|next|theme|practice|unsaved|(step|open|welcome|story|add|graph|unsaved|problem|figures|accept-each|review-go|cluster-asked)-.+|.+-(show|more|fold|choose|copy|open|back|cancel|close|refuse)|(adoption|kit-opening)-next)");
 
     private Accessible() {}
 
@@ -32,8 +36,11 @@ public final class Accessible {
     public static List<String> nameless(Node node) {
         List<String> found = new ArrayList<>();
         walk(node, control -> {
-            boolean named = !Optional.ofNullable(control.getAccessibleText()).orElse("").isBlank();
-            if (control.getId() == null && !box(control) || !named || control.getAccessibleRole() == AccessibleRole.NODE) {
+            boolean named =
+                    !Optional.ofNullable(control.getAccessibleText()).orElse("").isBlank();
+            if (control.getId() == null && !box(control)
+                    || !named
+                    || control.getAccessibleRole() == AccessibleRole.NODE) {
                 found.add(control.getClass().getSimpleName() + " #" + control.getId() + " " + control.getStyleClass());
             }
         });
@@ -41,13 +48,22 @@ public final class Accessible {
         return found;
     }
 
-    /** Fields, ticks and dropdowns that nobody says what they are for, and buttons of which it is not said what they do: on machines, files or what was entered. */
+    /**
+     * Fields, ticks and dropdowns that nobody says what they are for, and buttons of which it is not said what they do:
+     * on machines, files or what was entered.
+     */
     private static List<String> unhelped(Node node) {
         List<String> found = new ArrayList<>();
         walk(node, control -> {
-            boolean acts = control instanceof Button button && !PLAIN.matcher(String.valueOf(button.getId())).matches();
-            boolean said = !Optional.ofNullable(control.getAccessibleHelp()).orElse("").isBlank() || acts && Hint.of(control).isPresent();
-            boolean entered = control instanceof CheckBox || control instanceof ComboBoxBase<?> || control instanceof ChoiceBox<?> || control instanceof TextInputControl input && input.isEditable();
+            boolean acts = control instanceof Button button
+                    && !PLAIN.matcher(String.valueOf(button.getId())).matches();
+            boolean said =
+                    !Optional.ofNullable(control.getAccessibleHelp()).orElse("").isBlank()
+                            || acts && Hint.of(control).isPresent();
+            boolean entered = control instanceof CheckBox
+                    || control instanceof ComboBoxBase<?>
+                    || control instanceof ChoiceBox<?>
+                    || control instanceof TextInputControl input && input.isEditable();
             if ((acts || entered) && !said) {
                 found.add(control.getClass().getSimpleName() + " #" + control.getId() + " without help");
             }

@@ -17,12 +17,15 @@ import javafx.scene.text.Text;
 public final class Clipped {
     /** Lines of a log and rows of a tree, whose words stand whole beside them when they are chosen. */
     private static final Set<String> SHORTENED = Set.of("run-log", "run-steps");
+
     private static final Bounds NOWHERE = new BoundingBox(0, 0, 0, 0);
     private static final double FAR = 1e6;
 
     private Clipped() {}
 
-    /** On the window's thread. What was changed since the last frame is laid out first, as it is before anybody sees it. */
+    /**
+     * On the window's thread. What was changed since the last frame is laid out first, as it is before anybody sees it.
+     */
     public static List<String> in(Parent root) {
         root.applyCss();
         root.layout();
@@ -36,9 +39,13 @@ public final class Clipped {
         if (!node.isVisible() || SHORTENED.contains(String.valueOf(node.getId()))) {
             return;
         }
-        if (node instanceof Labeled labeled && labeled.getText() != null && !labeled.getText().isBlank()) {
-            drawn(labeled).filter(text -> !text.equals(labeled.getText()) && text.endsWith(labeled.getEllipsisString()))
-                    .ifPresent(text -> found.add("#" + labeled.getId() + " \"" + labeled.getText() + "\" is cut to \"" + text + "\""));
+        if (node instanceof Labeled labeled
+                && labeled.getText() != null
+                && !labeled.getText().isBlank()) {
+            drawn(labeled)
+                    .filter(text -> !text.equals(labeled.getText()) && text.endsWith(labeled.getEllipsisString()))
+                    .ifPresent(text -> found.add(
+                            "#" + labeled.getId() + " \"" + labeled.getText() + "\" is cut to \"" + text + "\""));
             Bounds here = labeled.localToScene(labeled.getLayoutBounds());
             if (window.getWidth() > 0 && !within(window, here)) {
                 found.add("#" + labeled.getId() + " \"" + labeled.getText() + "\" has left the window: " + here);
@@ -46,7 +53,11 @@ public final class Clipped {
         }
         if (node.getStyleClass().contains("graph-box")) {
             run(node, ".graph-title", node.getLayoutBounds().getWidth(), found);
-            run(node, ".graph-state", node.lookup(".graph-fold").getBoundsInParent().getMinX(), found);
+            run(
+                    node,
+                    ".graph-state",
+                    node.lookup(".graph-fold").getBoundsInParent().getMinX(),
+                    found);
         }
         if (node instanceof Parent parent) {
             Bounds inner = scrolls(node) ? reached(node) : window;
@@ -54,7 +65,10 @@ public final class Clipped {
         }
     }
 
-    /** A box of the graph has measured its words and gives them no other room: too long ones run over what is beside them. */
+    /**
+     * A box of the graph has measured its words and gives them no other room: too long ones run over what is beside
+     * them.
+     */
     private static void run(Node box, String words, double end, List<String> found) {
         Text text = (Text) box.lookup(words);
         if (text.getBoundsInParent().getMaxX() > end) {
@@ -63,7 +77,9 @@ public final class Clipped {
     }
 
     private static boolean scrolls(Node node) {
-        return node instanceof ScrollPane || node.getStyleClass().contains("virtual-flow") || node.getStyleClass().contains("graph");
+        return node instanceof ScrollPane
+                || node.getStyleClass().contains("virtual-flow")
+                || node.getStyleClass().contains("graph");
     }
 
     /** Where what scrolls may be: what is beside it can never be seen where it scrolls up and down alone. */
@@ -76,11 +92,18 @@ public final class Clipped {
     }
 
     private static boolean within(Bounds window, Bounds here) {
-        return here.getMinX() >= window.getMinX() - 1 && here.getMinY() >= window.getMinY() - 1 && here.getMaxX() <= window.getMaxX() + 1 && here.getMaxY() <= window.getMaxY() + 1;
+        return here.getMinX() >= window.getMinX() - 1
+                && here.getMinY() >= window.getMinY() - 1
+                && here.getMaxX() <= window.getMaxX() + 1
+                && here.getMaxY() <= window.getMaxY() + 1;
     }
 
     /** What the label shows of its text. */
     private static Optional<String> drawn(Labeled labeled) {
-        return labeled.getChildrenUnmodifiable().stream().filter(Text.class::isInstance).map(Text.class::cast).map(Text::getText).findFirst();
+        return labeled.getChildrenUnmodifiable().stream()
+                .filter(Text.class::isInstance)
+                .map(Text.class::cast)
+                .map(Text::getText)
+                .findFirst();
     }
 }

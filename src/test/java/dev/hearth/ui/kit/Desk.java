@@ -35,18 +35,33 @@ import javafx.scene.control.Labeled;
 import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 
-/** The whole window as the program opens it, on a desk where nothing moves by itself: pictures of it are the same each time. */
+/**
+ * The whole window as the program opens it, on a desk where nothing moves by itself: pictures of it are the same each
+ * time.
+ */
 public final class Desk implements AutoCloseable {
     /** The smallest window that there is, in pixels. */
     public static final int SMALL_WIDTH = 1024;
+
     public static final int SMALL_HEIGHT = 700;
 
     /** A caret that blinks is on every other picture. */
     private static final String STILL = "data:text/css,.text-input{-fx-display-caret:false}";
 
     /** What is said while somebody waits. */
-    private static final List<String> SIGNS = List.of("cluster.looking", "connection.testing", "done.merge.looking", "done.merge.running", "done.password.looking", "git.test.running",
-            "growth.looking", "preflight.running", "recovery.there.looking", "review.downloads.asking", "run.cause.looking", "snapshot.looking");
+    private static final List<String> SIGNS = List.of(
+            "cluster.looking",
+            "connection.testing",
+            "done.merge.looking",
+            "done.merge.running",
+            "done.password.looking",
+            "git.test.running",
+            "growth.looking",
+            "preflight.running",
+            "recovery.there.looking",
+            "review.downloads.asking",
+            "run.cause.looking",
+            "snapshot.looking");
 
     public final PlayedClock clock = new PlayedClock();
     public final Keyboard keys;
@@ -123,7 +138,14 @@ public final class Desk implements AutoCloseable {
                 return practice;
             }
         };
-        Surroundings around = new Surroundings(texts, this::inWindow, background, inTime ? this::later : Desk::soon, inTime ? InstantSource.system() : clock::now, inTime ? new FrameRelay() : new EachAlone(), desktop);
+        Surroundings around = new Surroundings(
+                texts,
+                this::inWindow,
+                background,
+                inTime ? this::later : Desk::soon,
+                inTime ? InstantSource.system() : clock::now,
+                inTime ? new FrameRelay() : new EachAlone(),
+                desktop);
         window = Ui.get(() -> new HearthWindow(benches, around, Theme.LIGHT, Screenshots.WIDTH, Screenshots.HEIGHT));
         stage = Ui.get(() -> {
             Stage shown = new Stage();
@@ -145,7 +167,9 @@ public final class Desk implements AutoCloseable {
         Session before = window.session();
         Ui.run(window::practise);
         Ui.await("there is a homelab", () -> window.session() != before);
-        Ui.await("the first page is there", () -> ((Pane) scene().lookup(".h-page")).getChildren().stream().anyMatch(Node::isVisible));
+        Ui.await(
+                "the first page is there",
+                () -> ((Pane) scene().lookup(".h-page")).getChildren().stream().anyMatch(Node::isVisible));
     }
 
     public Stage stage() {
@@ -157,7 +181,8 @@ public final class Desk implements AutoCloseable {
     }
 
     public Node find(String id) {
-        return Ui.get(() -> Optional.ofNullable(scene().lookup("#" + id)).orElseThrow(() -> new AssertionError("no " + id)));
+        return Ui.get(
+                () -> Optional.ofNullable(scene().lookup("#" + id)).orElseThrow(() -> new AssertionError("no " + id)));
     }
 
     /**
@@ -177,7 +202,10 @@ public final class Desk implements AutoCloseable {
     }
 
     private Set<String> signs() {
-        Set<String> said = scene().getRoot().lookupAll(".label").stream().filter(NodeHelper::isTreeVisible).map(words -> ((Labeled) words).getText()).collect(Collectors.toSet());
+        Set<String> said = scene().getRoot().lookupAll(".label").stream()
+                .filter(NodeHelper::isTreeVisible)
+                .map(words -> ((Labeled) words).getText())
+                .collect(Collectors.toSet());
         return SIGNS.stream().filter(sign -> said.contains(texts.get(sign))).collect(Collectors.toSet());
     }
 
@@ -205,9 +233,7 @@ public final class Desk implements AutoCloseable {
         practice.away(node);
     }
 
-    /**
-     * Of the smallest window, on a screen that draws everything at 200 %; it has its usual size again afterwards.
-     */
+    /** Of the smallest window, on a screen that draws everything at 200 %; it has its usual size again afterwards. */
     public void pictureSmall(String name) {
         resize(SMALL_WIDTH, SMALL_HEIGHT);
         look(name);
@@ -259,9 +285,10 @@ public final class Desk implements AutoCloseable {
     public void close() {
         clock.release();
         Ui.get(() -> {
-            stage.close();
-            return window.close();
-        }).join();
+                    stage.close();
+                    return window.close();
+                })
+                .join();
         Ui.run(() -> gone = true);
         background.shutdownNow();
     }

@@ -18,7 +18,8 @@ import java.util.TreeMap;
 
 /** One repository, whatever it is asked for by. */
 public final class FakeGit implements GitRemotes {
-    public static final String KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEoX4f0m1hQ8wYd2v7cJt5sRkLpZbNq9aGxUeT3yW6Vi hearth home";
+    public static final String KEY =
+            "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIEoX4f0m1hQ8wYd2v7cJt5sRkLpZbNq9aGxUeT3yW6Vi hearth home";
     public final SortedMap<String, String> heads = new TreeMap<>();
     public final SortedMap<String, String> files = new TreeMap<>();
     public final List<GitTarget> opened = new ArrayList<>();
@@ -54,7 +55,8 @@ public final class FakeGit implements GitRemotes {
         @Override
         public void mayWrite() throws ProblemException {
             if (readOnly) {
-                throw Problem.blocking(ProblemCode.GIT_READ_ONLY, Map.of("url", target.toString())).asException();
+                throw Problem.blocking(ProblemCode.GIT_READ_ONLY, Map.of("url", target.toString()))
+                        .asException();
             }
         }
 

@@ -27,6 +27,7 @@ public final class FakeHosts implements RemoteHosts {
     public final Set<String> pinned = new HashSet<>();
     /** Other machines are there now. */
     public final Set<String> changed = new HashSet<>();
+
     public final Set<String> connected = new HashSet<>();
     /** Something slow on the way. */
     public Waiting onConnect = () -> null;
@@ -34,11 +35,13 @@ public final class FakeHosts implements RemoteHosts {
     /** Waits, or is interrupted. */
     @FunctionalInterface
     public interface Waiting {
-        @Nullable Object call() throws InterruptedException;
+        @Nullable
+        Object call() throws InterruptedException;
     }
 
     /** What it was told, one after the other. */
     public final List<Boolean> attended = new ArrayList<>();
+
     public final Set<String> locked = new HashSet<>();
     /** By host, or by path of a key. */
     public final Map<String, Problem> problems = new HashMap<>();
@@ -51,10 +54,21 @@ public final class FakeHosts implements RemoteHosts {
             throw problem.asException();
         }
         if (changed.contains(access.host())) {
-            throw Problem.blocking(ProblemCode.SSH_HOST_KEY_CHANGED, Map.of("host", access.host(), "pinned", OLD, "found", hostKey(access).fingerprint())).asException();
+            throw Problem.blocking(
+                            ProblemCode.SSH_HOST_KEY_CHANGED,
+                            Map.of(
+                                    "host",
+                                    access.host(),
+                                    "pinned",
+                                    OLD,
+                                    "found",
+                                    hostKey(access).fingerprint()))
+                    .asException();
         }
         if (!pinned.contains(access.host())) {
-            throw Problem.blocking(ProblemCode.SSH_HOST_KEY_UNKNOWN, Map.of("host", access.host(), "fingerprint", "SHA256:x")).asException();
+            throw Problem.blocking(
+                            ProblemCode.SSH_HOST_KEY_UNKNOWN, Map.of("host", access.host(), "fingerprint", "SHA256:x"))
+                    .asException();
         }
         connected.add(access.host());
         return new Machine(access);
@@ -72,9 +86,15 @@ public final class FakeHosts implements RemoteHosts {
     @Override
     public HostKey hostKey(SshAccess access) {
         String tail = Integer.toHexString(access.host().hashCode());
-        String print = "SHA256:" + ("nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8".substring(0, 43 - tail.length()) + tail);
-        return new HostKey("ssh-ed25519", "AAAA" + tail, print,
-                changed.contains(access.host()) ? HostKey.Trust.CHANGED : pinned.contains(access.host()) ? HostKey.Trust.PINNED : HostKey.Trust.UNKNOWN,
+        String print =
+                "SHA256:" + ("nThbg6kXUpJWGl7E1IGOCspRomTxdCARLviKw6E5SY8".substring(0, 43 - tail.length()) + tail);
+        return new HostKey(
+                "ssh-ed25519",
+                "AAAA" + tail,
+                print,
+                changed.contains(access.host())
+                        ? HostKey.Trust.CHANGED
+                        : pinned.contains(access.host()) ? HostKey.Trust.PINNED : HostKey.Trust.UNKNOWN,
                 changed.contains(access.host()) ? List.of(OLD) : List.of());
     }
 

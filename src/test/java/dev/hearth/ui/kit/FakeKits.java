@@ -17,6 +17,7 @@ public final class FakeKits implements RecoveryKits {
     public final Map<Path, String> passphrases = new HashMap<>();
     /** The plan in each of them. */
     public Optional<String> plan = Optional.empty();
+
     public int opened;
 
     @Override
@@ -38,9 +39,11 @@ public final class FakeKits implements RecoveryKits {
     public Optional<Opened> open(Path file, Secret passphrase) throws ProblemException {
         opened++;
         if (!Secret.of(passphrases.getOrDefault(file, "")).equals(passphrase)) {
-            throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString())).asException();
+            throw Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString()))
+                    .asException();
         }
-        Map<String, Secret> files = new HashMap<>(Map.of("sealing-keys.yaml", Secret.of("canary-key"), "server-token", Secret.of("canary-token")));
+        Map<String, Secret> files = new HashMap<>(
+                Map.of("sealing-keys.yaml", Secret.of("canary-key"), "server-token", Secret.of("canary-token")));
         plan.ifPresent(text -> files.put(PLAN, Secret.of(text)));
         return Optional.of(new Opened(files, Samples.NOW.minus(Duration.ofDays(3))));
     }

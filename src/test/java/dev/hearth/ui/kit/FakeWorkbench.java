@@ -74,10 +74,12 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
     public Preflight preflight = spec -> new Preflight.Report(Samples.NOW, List.of());
     /** What is behind failures. */
     public Diagnosis diagnosis = (spec, failures) -> failure -> List.of();
+
     public final FakeSsh ssh = new FakeSsh();
     public Sweep sweep = (targets, nodes, asked) -> Occupancy.NONE;
     public PlanFiles.Read planFile = new PlanFiles.Read(Samples.draft(), List.of());
-    public DnsRehearsals rehearsals = (rehearsal, watcher) -> new DnsRehearsals.Rehearsed(new DnsApi.DnsZone("Z1", rehearsal.domain()), List.of(), 0, null, true);
+    public DnsRehearsals rehearsals = (rehearsal, watcher) ->
+            new DnsRehearsals.Rehearsed(new DnsApi.DnsZone("Z1", rehearsal.domain()), List.of(), 0, null, true);
     public Optional<Secret> adminPassword = Optional.empty();
     public final FakeKits kits = new FakeKits();
     public Keychain keychain = new FakeKeychain();
@@ -85,6 +87,7 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
     public boolean practice;
     /** Why nobody gets into the nodes. */
     public Optional<Problem> shut = Optional.empty();
+
     public int prepared;
     /** What a server tells that is asked for adoption. */
     public Optional<Adoption> adoption = Optional.empty();
@@ -96,6 +99,7 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
     public int adoptions;
     /** Journals by the names of their clusters. */
     public final Map<String, List<Entry>> past = new HashMap<>();
+
     public final List<String> built = new ArrayList<>();
     /** How many follow the nodes now. */
     public int watches;
@@ -212,8 +216,16 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
 
     @Override
     public Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen) {
-        seen.accept(new Watching.Sight(spec.nodes().stream().map(node -> new NodeStatus(node.name(), Map.of("Ready", "True", "EtcdIsVoter", "True"),
-                List.of(node.address().toString()), "v1.36.3+k3s1", Map.of("node-role.kubernetes.io/control-plane", "true"))).toList(), Optional.empty()));
+        seen.accept(new Watching.Sight(
+                spec.nodes().stream()
+                        .map(node -> new NodeStatus(
+                                node.name(),
+                                Map.of("Ready", "True", "EtcdIsVoter", "True"),
+                                List.of(node.address().toString()),
+                                "v1.36.3+k3s1",
+                                Map.of("node-role.kubernetes.io/control-plane", "true")))
+                        .toList(),
+                Optional.empty()));
         watches++;
         return () -> watches--;
     }
@@ -250,11 +262,22 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
     public static Releases releases() {
         String base = "https://github.com/k3s-io/k3s/releases/download/v1.36.3+k3s1/";
         return new Releases(
-                new Releases.K3s("v1.36.3+k3s1",
+                new Releases.K3s(
+                        "v1.36.3+k3s1",
                         new Download("k3s installer", "https://get.k3s.io/", null, null),
-                        Map.of(Arch.AMD64, new Download("k3s v1.36.3+k3s1 (amd64)", base + "k3s", null, base + "sha256sum-amd64.txt")),
-                        Map.of(Arch.AMD64, new Download("k3s images (amd64)", base + "k3s-airgap-images-amd64.tar.zst", "a".repeat(64), null))),
-                new Releases.KubeVip("v1.0.1", "ghcr.io/kube-vip/kube-vip:v1.0.1"), Map.of());
+                        Map.of(
+                                Arch.AMD64,
+                                new Download(
+                                        "k3s v1.36.3+k3s1 (amd64)", base + "k3s", null, base + "sha256sum-amd64.txt")),
+                        Map.of(
+                                Arch.AMD64,
+                                new Download(
+                                        "k3s images (amd64)",
+                                        base + "k3s-airgap-images-amd64.tar.zst",
+                                        "a".repeat(64),
+                                        null))),
+                new Releases.KubeVip("v1.0.1", "ghcr.io/kube-vip/kube-vip:v1.0.1"),
+                Map.of());
     }
 
     @Override
@@ -265,7 +288,8 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
     /** Tells its whole story before it returns. */
     @Override
     public Running start(Prepared prepared, Event.Mode mode, Consumer<Entry> listener, Consumer<LogLine> log) {
-        List<Event> events = shut.map(problem -> FakeSteps.shut(prepared.plan(), problem)).orElseGet(() -> FakeSteps.story(prepared.plan(), mode));
+        List<Event> events = shut.map(problem -> FakeSteps.shut(prepared.plan(), problem))
+                .orElseGet(() -> FakeSteps.story(prepared.plan(), mode));
         for (int i = 0; i < events.size(); i++) {
             listener.accept(new Entry(i + 1, Samples.NOW.plus(Duration.ofSeconds(i)), events.get(i)));
         }
@@ -293,7 +317,10 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
 
     @Override
     public ClusterDraft load(String name) {
-        return saved.stream().filter(some -> some.name().equals(name)).reduce((first, last) -> last).orElseGet(() -> Samples.draft().withName(name));
+        return saved.stream()
+                .filter(some -> some.name().equals(name))
+                .reduce((first, last) -> last)
+                .orElseGet(() -> Samples.draft().withName(name));
     }
 
     @Override
@@ -312,8 +339,10 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
 
     @Override
     public void rename(String from, ClusterDraft draft) throws ProblemException {
-        if (listed.stream().anyMatch(some -> some.name().equals(from) && some.builtAt().isPresent())) {
-            throw Problem.blocking(ProblemCode.CLUSTER_NAME_FIXED, Map.of("found", draft.name(), "kept", from)).asException();
+        if (listed.stream()
+                .anyMatch(some -> some.name().equals(from) && some.builtAt().isPresent())) {
+            throw Problem.blocking(ProblemCode.CLUSTER_NAME_FIXED, Map.of("found", draft.name(), "kept", from))
+                    .asException();
         }
         refuseTaken(draft);
         save(draft);
@@ -322,8 +351,10 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
     }
 
     private void refuseTaken(ClusterDraft draft) throws ProblemException {
-        if (Stream.concat(listed.stream().map(Saved::name), saved.stream().map(ClusterDraft::name)).anyMatch(draft.name()::equals)) {
-            throw Problem.blocking(ProblemCode.STORE_NAME_TAKEN, Map.of("found", draft.name())).asException();
+        if (Stream.concat(listed.stream().map(Saved::name), saved.stream().map(ClusterDraft::name))
+                .anyMatch(draft.name()::equals)) {
+            throw Problem.blocking(ProblemCode.STORE_NAME_TAKEN, Map.of("found", draft.name()))
+                    .asException();
         }
     }
 
@@ -339,7 +370,9 @@ public final class FakeWorkbench implements Workbench, ClusterStore, SecretStore
 
     @Override
     public void looked(String name, LastLook look) {
-        listed.replaceAll(some -> some.name().equals(name) ? new Saved(name, some.savedAt(), some.builtAt(), some.nodes(), Optional.of(look)) : some);
+        listed.replaceAll(some -> some.name().equals(name)
+                ? new Saved(name, some.savedAt(), some.builtAt(), some.nodes(), Optional.of(look))
+                : some);
     }
 
     @Override

@@ -25,8 +25,12 @@ import org.testfx.util.WaitForAsyncUtils;
 public final class HeadlessToolkit implements BeforeAllCallback, AfterEachCallback {
     private static final Logger TOOLKIT = Logger.getLogger("javafx");
     private static final Complaints COMPLAINTS = new Complaints();
-    /** Cells that are styled once more while their window closes find the theme's colours no more; these names are well defined. */
-    private static final Pattern LEFT = Pattern.compile("'-color-(fg-default|fg-muted|cell-fg)'|'-hearth-waiting'|ClassCastException.*tree-disclosure-node");
+    /**
+     * Cells that are styled once more while their window closes find the theme's colours no more; these names are well
+     * defined.
+     */
+    private static final Pattern LEFT = Pattern.compile(
+            "'-color-(fg-default|fg-muted|cell-fg)'|'-hearth-waiting'|ClassCastException.*tree-disclosure-node");
 
     private static boolean unpainted;
 
@@ -37,7 +41,8 @@ public final class HeadlessToolkit implements BeforeAllCallback, AfterEachCallba
         @Override
         public void publish(LogRecord complaint) {
             // Tests run on the class path; the program itself does not.
-            boolean ours = !complaint.getMessage().startsWith("Unsupported JavaFX configuration") && !LEFT.matcher(complaint.getMessage()).find();
+            boolean ours = !complaint.getMessage().startsWith("Unsupported JavaFX configuration")
+                    && !LEFT.matcher(complaint.getMessage()).find();
             if (ours && complaint.getLevel().intValue() >= Level.WARNING.intValue()) {
                 heard.add(complaint.getLoggerName() + ": " + complaint.getMessage());
             }

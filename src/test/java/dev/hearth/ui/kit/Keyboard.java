@@ -45,8 +45,11 @@ public final class Keyboard {
 
     /** A letter at a time; the toolkit's own robot has only keys, and no layout says which of them make an @. */
     public Keyboard type(String text) {
-        text.chars().mapToObj(Character::toString).forEach(letter ->
-                Ui.run(() -> Event.fireEvent(stage.getScene().getFocusOwner(), new KeyEvent(KeyEvent.KEY_TYPED, letter, "", KeyCode.UNDEFINED, false, false, false, false))));
+        text.chars()
+                .mapToObj(Character::toString)
+                .forEach(letter -> Ui.run(() -> Event.fireEvent(
+                        stage.getScene().getFocusOwner(),
+                        new KeyEvent(KeyEvent.KEY_TYPED, letter, "", KeyCode.UNDEFINED, false, false, false, false))));
         Ui.run(() -> Ui.style(stage.getScene()));
         return this;
     }

@@ -21,7 +21,11 @@ public final class Mouse {
 
     /** In the middle of what has this id; fails where something else is in front of it. */
     public Mouse click(String id) {
-        Ui.await("there is " + id, () -> Optional.ofNullable(desk.scene().lookup("#" + id)).filter(node -> !node.isDisabled()).isPresent());
+        Ui.await(
+                "there is " + id,
+                () -> Optional.ofNullable(desk.scene().lookup("#" + id))
+                        .filter(node -> !node.isDisabled())
+                        .isPresent());
         Screenshots.settle(desk.stage());
         Node node = desk.find(id);
         for (int turns = 0; !Ui.get(() -> seen(node)); turns++) {
@@ -60,7 +64,10 @@ public final class Mouse {
 
     private static boolean seen(Node node) {
         double y = node.localToScene(node.getLayoutBounds()).getCenterY();
-        return around(node).map(pane -> pane.localToScene(pane.getLayoutBounds())).map(part -> part.getMinY() + 8 < y && y < part.getMaxY() - 8).orElse(true);
+        return around(node)
+                .map(pane -> pane.localToScene(pane.getLayoutBounds()))
+                .map(part -> part.getMinY() + 8 < y && y < part.getMaxY() - 8)
+                .orElse(true);
     }
 
     /** Over the part that scrolls, towards the node. */
@@ -69,7 +76,11 @@ public final class Mouse {
             ScrollPane pane = around(node).orElseThrow();
             Robot robot = new Robot();
             robot.mouseMove(middle(pane));
-            robot.mouseWheel(node.localToScene(node.getLayoutBounds()).getCenterY() > pane.localToScene(pane.getLayoutBounds()).getCenterY() ? 1 : -1);
+            robot.mouseWheel(
+                    node.localToScene(node.getLayoutBounds()).getCenterY()
+                                    > pane.localToScene(pane.getLayoutBounds()).getCenterY()
+                            ? 1
+                            : -1);
         });
         Screenshots.settle(desk.stage());
     }

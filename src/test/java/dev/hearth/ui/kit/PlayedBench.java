@@ -61,7 +61,10 @@ public final class PlayedBench implements Workbench {
         this.practice = PracticeWorkbench.begin(clock);
     }
 
-    /** Steps that begin together begin one after the other, and none is looked at before its turn: how far ahead such looks come is up to the threads. */
+    /**
+     * Steps that begin together begin one after the other, and none is looked at before its turn: how far ahead such
+     * looks come is up to the threads.
+     */
     private record InTurn(Step step, PlayedClock clock) implements Step {
         @Override
         public StepInfo info() {
@@ -102,7 +105,9 @@ public final class PlayedBench implements Workbench {
     @Override
     public Prepared prepare(ClusterSpec spec) throws ProblemException, InterruptedException {
         Prepared prepared = practice.prepare(spec);
-        List<InTurn> steps = prepared.plan().steps().stream().map(step -> new InTurn(step, clock)).toList();
+        List<InTurn> steps = prepared.plan().steps().stream()
+                .map(step -> new InTurn(step, clock))
+                .toList();
         return new Prepared(spec, prepared.releases(), Plan.of(steps, spec.order() == StepOrder.KEEP));
     }
 
@@ -118,10 +123,14 @@ public final class PlayedBench implements Workbench {
         } else {
             clock.begin(prepared.plan());
         }
-        return practice.start(prepared, mode, entry -> {
-            listener.accept(entry);
-            clock.heard(entry);
-        }, log);
+        return practice.start(
+                prepared,
+                mode,
+                entry -> {
+                    listener.accept(entry);
+                    clock.heard(entry);
+                },
+                log);
     }
 
     @Override
@@ -210,7 +219,8 @@ public final class PlayedBench implements Workbench {
     }
 
     @Override
-    public Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen) throws ProblemException, InterruptedException {
+    public Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen)
+            throws ProblemException, InterruptedException {
         watcher = seen;
         return practice.watchNodes(spec, sight -> {
             sights.add(sight);
@@ -221,13 +231,18 @@ public final class PlayedBench implements Workbench {
     /** Tells of the nodes as before, and that this one does not answer. */
     void away(String node) {
         Watching.Sight last = sights.getLast();
-        watcher.accept(new Watching.Sight(last.nodes().stream().map(status -> status.name().equals(node) ? silent(status) : status).toList(), Optional.empty()));
+        watcher.accept(new Watching.Sight(
+                last.nodes().stream()
+                        .map(status -> status.name().equals(node) ? silent(status) : status)
+                        .toList(),
+                Optional.empty()));
     }
 
     private static NodeStatus silent(NodeStatus status) {
         Map<String, String> conditions = new TreeMap<>(status.conditions());
         conditions.replaceAll((condition, value) -> "Unknown");
-        return new NodeStatus(status.name(), conditions, status.internalIps(), status.kubeletVersion(), status.labels());
+        return new NodeStatus(
+                status.name(), conditions, status.internalIps(), status.kubeletVersion(), status.labels());
     }
 
     @Override

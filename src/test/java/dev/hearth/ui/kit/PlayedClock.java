@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Time that stands still, except in a run: there it goes on to the next step that wants to wake when all steps at work
- * sleep, and wakes that one alone. So one run is like the other to the last event, whatever the threads do, and takes only
- * as long as its thinking does.
+ * sleep, and wakes that one alone. So one run is like the other to the last event, whatever the threads do, and takes
+ * only as long as its thinking does.
  */
 public final class PlayedClock implements Clock {
     private static final Limits LIMITS = Limits.usual();
@@ -43,7 +43,10 @@ public final class PlayedClock implements Clock {
     @Override
     public synchronized void sleep(Duration duration) throws InterruptedException {
         String me = Thread.currentThread().getName();
-        if (state == null || state.plan().ordinal(StepId.of(me.contains("/") ? me : "no/step")).isEmpty()) {
+        if (state == null
+                || state.plan()
+                        .ordinal(StepId.of(me.contains("/") ? me : "no/step"))
+                        .isEmpty()) {
             wait(Math.clamp(duration.toMillis() / 20, 1, 50));
             return;
         }
@@ -68,7 +71,10 @@ public final class PlayedClock implements Clock {
         awake = null;
     }
 
-    /** Steps are only looked at, half a minute later: how long that takes would depend on who comes first, a step or the one that looks ahead. */
+    /**
+     * Steps are only looked at, half a minute later: how long that takes would depend on who comes first, a step or the
+     * one that looks ahead.
+     */
     synchronized void look() {
         now = now.plus(BETWEEN_LOOKS);
         state = null;
@@ -104,18 +110,25 @@ public final class PlayedClock implements Clock {
 
     private boolean quiet() {
         RunState run = state;
-        return run != null && awake == null && Scheduler.next(run, LIMITS).isEmpty()
-                && Arrays.stream(run.running()).allMatch(step -> sleepers.containsKey(run.plan().info(step).id().value()));
+        return run != null
+                && awake == null
+                && Scheduler.next(run, LIMITS).isEmpty()
+                && Arrays.stream(run.running())
+                        .allMatch(step ->
+                                sleepers.containsKey(run.plan().info(step).id().value()));
     }
 
     private void wakeNext() {
         if (!held && quiet()) {
-            sleepers.entrySet().stream().min(Comparator.comparing(Map.Entry<String, Instant>::getValue).thenComparing(Map.Entry::getKey)).ifPresent(next -> {
-                now = next.getValue().isAfter(now) ? next.getValue() : now;
-                awake = next.getKey();
-                sleepers.remove(next.getKey());
-                notifyAll();
-            });
+            sleepers.entrySet().stream()
+                    .min(Comparator.comparing(Map.Entry<String, Instant>::getValue)
+                            .thenComparing(Map.Entry::getKey))
+                    .ifPresent(next -> {
+                        now = next.getValue().isAfter(now) ? next.getValue() : now;
+                        awake = next.getKey();
+                        sleepers.remove(next.getKey());
+                        notifyAll();
+                    });
         }
     }
 }

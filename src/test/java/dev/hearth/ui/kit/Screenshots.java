@@ -34,6 +34,7 @@ import javax.imageio.ImageIO;
 public final class Screenshots {
     /** The size that pages are designed for, in pixels. */
     public static final int WIDTH = 1280;
+
     public static final int HEIGHT = 800;
 
     private static final Path FOLDER = Path.of("screenshots");
@@ -50,7 +51,8 @@ public final class Screenshots {
     }
 
     /** @param prepare brings the shown scene into the wanted state, on the window's thread */
-    public static void take(String name, Supplier<? extends Parent> root, int width, int height, Consumer<Scene> prepare) {
+    public static void take(
+            String name, Supplier<? extends Parent> root, int width, int height, Consumer<Scene> prepare) {
         Stage stage = Ui.get(() -> show(Theme.LIGHT, root.get(), width, height));
         Ui.run(() -> prepare.accept(stage.getScene()));
         both(stage, name, theme -> {});
@@ -58,8 +60,8 @@ public final class Screenshots {
     }
 
     /**
-     * Of a window that is shown already, in both themes. The one that it wears comes first: another style sheet for all that is there is what takes
-     * longest.
+     * Of a window that is shown already, in both themes. The one that it wears comes first: another style sheet for all
+     * that is there is what takes longest.
      *
      * @param told hears of the theme, on the window's thread
      */
@@ -83,7 +85,8 @@ public final class Screenshots {
         }
         settle(scene.getWindow());
         Ui.run(() -> {
-            // A tree indents a row by what it had measured when the row came, a text area is as high as its rows were at first; now all is measured.
+            // A tree indents a row by what it had measured when the row came, a text area is as high as its rows were
+            // at first; now all is measured.
             scene.getRoot().lookupAll(".tree-view").forEach(tree -> ((TreeView<?>) tree).refresh());
             scene.getRoot().lookupAll(".text-area").forEach(area -> again((TextArea) area));
         });
@@ -94,20 +97,23 @@ public final class Screenshots {
             new Robot().mouseMove(0, 0);
         });
         if (Ui.get(() -> scene.getRoot().lookupAll(".button").stream().anyMatch(Node::isHover))) {
-            // Every window is entered at its corner when it is made, where all buttons still are; the next frame looks again who is there.
+            // Every window is entered at its corner when it is made, where all buttons still are; the next frame looks
+            // again who is there.
             frame(scene);
         }
         settle(scene.getWindow());
         WritableImage image = Ui.get(() -> {
             SnapshotParameters pixels = new SnapshotParameters();
-            pixels.setTransform(Transform.scale(scene.getWindow().getRenderScaleX(), scene.getWindow().getRenderScaleY()));
+            pixels.setTransform(Transform.scale(
+                    scene.getWindow().getRenderScaleX(), scene.getWindow().getRenderScaleY()));
             return scene.getRoot().snapshot(pixels, null);
         });
         try {
             Files.createDirectories(FOLDER);
             Path file = FOLDER.resolve(name + "-" + theme.name().toLowerCase(Locale.ROOT) + ".png");
             BufferedImage taken = buffered(image);
-            if (!(Files.exists(file) && same(ImageIO.read(file.toFile()), taken)) && !ImageIO.write(taken, "png", file.toFile())) {
+            if (!(Files.exists(file) && same(ImageIO.read(file.toFile()), taken))
+                    && !ImageIO.write(taken, "png", file.toFile())) {
                 throw new IOException("no writer for PNG");
             }
         } catch (IOException e) {
@@ -155,13 +161,17 @@ public final class Screenshots {
 
     /** All sizes are asked for anew in the next layout: some are remembered from before all styles were there. */
     static void measure(Parent parent) {
-        parent.getChildrenUnmodifiable().stream().filter(Parent.class::isInstance).map(Parent.class::cast).forEach(Screenshots::measure);
+        parent.getChildrenUnmodifiable().stream()
+                .filter(Parent.class::isInstance)
+                .map(Parent.class::cast)
+                .forEach(Screenshots::measure);
         parent.requestLayout();
     }
 
     /**
-     * Whether nobody could tell them apart: the edge of a card falls between two pixels, and the toolkit does not round it the same way
-     * each time, which draws a row of them with more or less of the card. So it is with the colours of dimmed words.
+     * Whether nobody could tell them apart: the edge of a card falls between two pixels, and the toolkit does not round
+     * it the same way each time, which draws a row of them with more or less of the card. So it is with the colours of
+     * dimmed words.
      */
     static boolean same(BufferedImage one, BufferedImage other) {
         int width = one.getWidth();
@@ -174,7 +184,10 @@ public final class Screenshots {
         for (int i = 0; i < all.length; i++) {
             if (all[i] != others[i] && !alike(all[i], others[i], ROUNDING)) {
                 odd++;
-                if (odd > width || !(alike(all[i], others[i], FAINT) || edge(all, others, i, width) || edge(all, others, i, 1))) {
+                if (odd > width
+                        || !(alike(all[i], others[i], FAINT)
+                                || edge(all, others, i, width)
+                                || edge(all, others, i, 1))) {
                     return false;
                 }
             }
@@ -184,14 +197,19 @@ public final class Screenshots {
 
     /** Whether both have there some mixture of what is on either side, where they are alike. */
     private static boolean edge(int[] all, int[] others, int at, int step) {
-        if (at < step || at + step >= all.length || !alike(all[at - step], others[at - step], FAINT) || !alike(all[at + step], others[at + step], FAINT)) {
+        if (at < step
+                || at + step >= all.length
+                || !alike(all[at - step], others[at - step], FAINT)
+                || !alike(all[at + step], others[at + step], FAINT)) {
             return false;
         }
         return IntStream.of(0, 8, 16).allMatch(shift -> {
             int before = all[at - step] >> shift & 0xff;
             int after = all[at + step] >> shift & 0xff;
-            return IntStream.of(all[at], others[at]).map(colour -> colour >> shift & 0xff)
-                    .allMatch(part -> part >= Math.min(before, after) - FAINT && part <= Math.max(before, after) + FAINT);
+            return IntStream.of(all[at], others[at])
+                    .map(colour -> colour >> shift & 0xff)
+                    .allMatch(
+                            part -> part >= Math.min(before, after) - FAINT && part <= Math.max(before, after) + FAINT);
         });
     }
 

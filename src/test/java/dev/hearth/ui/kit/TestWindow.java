@@ -65,8 +65,14 @@ public final class TestWindow {
 
     private static TestWindow on(FakeWorkbench bench, Executor ui, Executor background) {
         FakeDesktop desktop = new FakeDesktop();
-        Surroundings around = new Surroundings(Texts.in(Locale.ENGLISH), ui, background,
-                (wait, task) -> () -> {}, () -> Samples.NOW, new AtOnce(), desktop);
+        Surroundings around = new Surroundings(
+                Texts.in(Locale.ENGLISH),
+                ui,
+                background,
+                (wait, task) -> () -> {},
+                () -> Samples.NOW,
+                new AtOnce(),
+                desktop);
         return new TestWindow(bench, new Session(bench, around, new Alone()), desktop);
     }
 
@@ -83,11 +89,13 @@ public final class TestWindow {
      */
     public static void take(String name, PageId page, FakeWorkbench bench, Consumer<TestWindow> prepare) {
         TestWindow window = Ui.get(() -> on(bench).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> prepare.accept(window));
         Ui.await("what is to be seen in " + name, () -> window.awaited.getAsBoolean());
         Screenshots.both(stage, name, window.session.view()::show);
-        assertEquals(page, Ui.get(() -> window.session.wizard().currentProperty().get()));
+        assertEquals(
+                page, Ui.get(() -> window.session.wizard().currentProperty().get()));
         assertEquals(List.of(), Ui.get(() -> Accessible.nameless(window.session.view())));
         Ui.run(stage::close);
     }

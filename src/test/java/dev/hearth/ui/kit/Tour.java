@@ -12,8 +12,8 @@ import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
 
 /**
- * What is done again and again on the way through the window, by keys or by mouse. Of every page that is come to on it, nothing is cut short, every
- * control has a name.
+ * What is done again and again on the way through the window, by keys or by mouse. Of every page that is come to on it,
+ * nothing is cut short, every control has a name.
  */
 public final class Tour implements AutoCloseable {
     private final Desk desk;
@@ -62,7 +62,13 @@ public final class Tour implements AutoCloseable {
     }
 
     public int problems() {
-        return desk.window().session().wizard().currentPage().problems().getValue().size();
+        return desk.window()
+                .session()
+                .wizard()
+                .currentPage()
+                .problems()
+                .getValue()
+                .size();
     }
 
     public String text(String id) {
@@ -75,7 +81,9 @@ public final class Tour implements AutoCloseable {
     }
 
     public void shows(PageId page) {
-        Ui.await("the page " + page, () -> desk.window().session().wizard().currentProperty().get() == page);
+        Ui.await(
+                "the page " + page,
+                () -> desk.window().session().wizard().currentProperty().get() == page);
         watchdog.step("on " + page);
         Screenshots.settle(desk.stage());
         assertEquals(List.of(), Ui.get(() -> Accessible.nameless(desk.scene().getRoot())));
@@ -84,7 +92,10 @@ public final class Tour implements AutoCloseable {
         reads();
     }
 
-    /** Who looks at a page gives the window time to make the next ones. The watchdog does not count it: how long a piece takes, the installed program's self-check tells. */
+    /**
+     * Who looks at a page gives the window time to make the next ones. The watchdog does not count it: how long a piece
+     * takes, the installed program's self-check tells.
+     */
     public void reads() {
         while (Ui.get(() -> desk.window().session().view().prepare()).isPresent()) {
             // until none is left
@@ -100,7 +111,9 @@ public final class Tour implements AutoCloseable {
     @Override
     public void close() {
         watchdog.close();
-        System.out.printf("controls checked for names: %d; longest on the window's thread: %d ms of %s%n", controls, watchdog.longest(), watchdog.each());
+        System.out.printf(
+                "controls checked for names: %d; longest on the window's thread: %d ms of %s%n",
+                controls, watchdog.longest(), watchdog.each());
         assertEquals(Set.of(), desk.cut(), "words that cannot be read");
     }
 

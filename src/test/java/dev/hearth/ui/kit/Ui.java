@@ -14,7 +14,9 @@ import org.testfx.util.WaitForAsyncUtils;
 
 /** Runs on the window's thread and waits for it. */
 public final class Ui {
-    /** Only what will never be waits so long: on a machine with much to do what is awaited takes longer, not for ever. */
+    /**
+     * Only what will never be waits so long: on a machine with much to do what is awaited takes longer, not for ever.
+     */
     private static final int PATIENCE_SECONDS = 300;
 
     private Ui() {}

@@ -42,7 +42,9 @@ public final class Unbundled {
         if (!node.isVisible() || node instanceof Text || "run-log".equals(node.getId())) {
             return;
         }
-        texts(node).filter(text -> WORD.matcher(facts.matcher(outside(text)).replaceAll(" ")).find())
+        texts(node)
+                .filter(text -> WORD.matcher(facts.matcher(outside(text)).replaceAll(" "))
+                        .find())
                 .forEach(text -> found.add(node.getClass().getSimpleName() + " #" + node.getId() + ": " + text));
         if (node instanceof Parent parent) {
             parent.getChildrenUnmodifiable().forEach(child -> walk(child, facts, found));
@@ -55,11 +57,15 @@ public final class Unbundled {
             case Labeled labeled -> Stream.of(Optional.ofNullable(labeled.getText()));
             case TextInputControl input -> Stream.of(Optional.ofNullable(input.getPromptText()));
             case ComboBoxBase<?> box -> Stream.of(Optional.ofNullable(box.getPromptText()));
-            case ChoiceBox<?> box -> Stream.of(Optional.ofNullable(box.getValue()).map(String::valueOf));
+            case ChoiceBox<?> box ->
+                Stream.of(Optional.ofNullable(box.getValue()).map(String::valueOf));
             case TableView<?> table -> table.getColumns().stream().map(column -> Optional.ofNullable(column.getText()));
             default -> Stream.of();
         };
-        Stream<Optional<String>> more = Stream.of(Optional.ofNullable(node.getAccessibleText()), Optional.ofNullable(node.getAccessibleHelp()), Hint.of(node));
+        Stream<Optional<String>> more = Stream.of(
+                Optional.ofNullable(node.getAccessibleText()),
+                Optional.ofNullable(node.getAccessibleHelp()),
+                Hint.of(node));
         return Stream.concat(own, more).flatMap(Optional::stream);
     }
 

@@ -13,8 +13,8 @@ import javafx.scene.Scene;
 import javafx.stage.Window;
 
 /**
- * Frames of windows that nobody sees are not drawn: that was a tenth of all work of the tests. Style, layout and pulses go on, and a snapshot draws by
- * itself. JavaFX has no setting for it.
+ * Frames of windows that nobody sees are not drawn: that was a tenth of all work of the tests. Style, layout and pulses
+ * go on, and a snapshot draws by itself. JavaFX has no setting for it.
  */
 final class Unpainted {
     private static final String QUANTUM = "com.sun.javafx.tk.quantum.";
@@ -40,7 +40,8 @@ final class Unpainted {
             Class<?> type = Class.forName(QUANTUM + "GlassScene");
             Method painting = type.getDeclaredMethod("setPainting", boolean.class);
             Method collector = Class.forName(QUANTUM + "PaintCollector").getDeclaredMethod("getInstance");
-            Constructor<?> job = Class.forName(QUANTUM + "PaintRenderJob").getDeclaredConstructor(type, CompletionListener.class, Runnable.class);
+            Constructor<?> job = Class.forName(QUANTUM + "PaintRenderJob")
+                    .getDeclaredConstructor(type, CompletionListener.class, Runnable.class);
             Field field = peer.getClass().getDeclaredField("paintRenderJob");
             AccessibleObject.setAccessible(new AccessibleObject[] {painting, collector, job, field}, true);
             field.set(peer, job.newInstance(peer, collector.invoke(null), (Runnable) () -> done(painting, peer)));

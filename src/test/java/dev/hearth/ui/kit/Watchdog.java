@@ -15,19 +15,28 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 /**
- * Watches the window's thread: names what keeps it from the next event for too long. Counted is the time that the thread itself works, and
- * that in which it waits in Hearth's code for something else; not the time in which a busy machine gives it no processor.
+ * Watches the window's thread: names what keeps it from the next event for too long. Counted is the time that the
+ * thread itself works, and that in which it waits in Hearth's code for something else; not the time in which a busy
+ * machine gives it no processor.
  */
 public final class Watchdog implements AutoCloseable {
     private static final long EVERY_MILLIS = 1;
     /** What a user does not notice. */
     public static final long MOST_MILLIS = 100;
+
     private static final long FIRST_MILLIS = 1500;
     private static final long LATE_MILLIS = 300;
     private static final int STEPS = 20_000_000;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
-    /** What looks at the window instead of being it: pictures, walks through the scene, and the screen of a toolkit that has none. */
-    private static final List<String> LOOKERS = Stream.of(Screenshots.class, Accessible.class, Clipped.class, Unbundled.class, Tour.class).map(Class::getName).toList();
+    /**
+     * What looks at the window instead of being it: pictures, walks through the scene, and the screen of a toolkit that
+     * has none.
+     */
+    private static final List<String> LOOKERS = Stream.of(
+                    Screenshots.class, Accessible.class, Clipped.class, Unbundled.class, Tour.class)
+            .map(Class::getName)
+            .toList();
+
     private static final String SCREEN = "com.sun.glass.ui.headless.HeadlessWindow";
 
     private final long working;
@@ -51,8 +60,8 @@ public final class Watchdog implements AutoCloseable {
     }
 
     /**
-     * For a way that is gone once, on a machine that does other things as well: whoever holds one of the toolkit's locks is late there.
-     * {@link #MOST_MILLIS} is for ways that can be gone again.
+     * For a way that is gone once, on a machine that does other things as well: whoever holds one of the toolkit's
+     * locks is late there. {@link #MOST_MILLIS} is for ways that can be gone again.
      */
     public static Watchdog ofATour() {
         return new Watchdog(FIRST_MILLIS, LATE_MILLIS);
@@ -124,7 +133,10 @@ public final class Watchdog implements AutoCloseable {
         judged.incrementAndGet();
     }
 
-    /** How many times longer than on a usual desktop (6 cycles a step, 3 GHz) plain work takes just now: other machines may have the same processor. */
+    /**
+     * How many times longer than on a usual desktop (6 cycles a step, 3 GHz) plain work takes just now: other machines
+     * may have the same processor.
+     */
     public static double slowness() {
         long best = Long.MAX_VALUE;
         long value = 1;
@@ -141,12 +153,17 @@ public final class Watchdog implements AutoCloseable {
     }
 
     private static boolean looksOn(StackTraceElement[] stack) {
-        return Arrays.stream(stack).map(StackTraceElement::getClassName).anyMatch(name -> name.startsWith(SCREEN) || LOOKERS.contains(name));
+        return Arrays.stream(stack)
+                .map(StackTraceElement::getClassName)
+                .anyMatch(name -> name.startsWith(SCREEN) || LOOKERS.contains(name));
     }
 
     /** The innermost line of Hearth that the thread is in. */
     private static Optional<StackTraceElement> ours(StackTraceElement[] stack) {
-        return Arrays.stream(stack).filter(frame -> frame.getClassName().startsWith("dev.hearth.") && !frame.getClassName().startsWith("dev.hearth.ui.kit.")).findFirst();
+        return Arrays.stream(stack)
+                .filter(frame -> frame.getClassName().startsWith("dev.hearth.")
+                        && !frame.getClassName().startsWith("dev.hearth.ui.kit."))
+                .findFirst();
     }
 
     @Override

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** A thread that plays the window's, for view-models that are to be seen with real work in the background and without a toolkit. */
+/**
+ * A thread that plays the window's, for view-models that are to be seen with real work in the background and without a
+ * toolkit.
+ */
 public final class WindowThread implements Executor, Relay, AutoCloseable {
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
 
@@ -55,7 +58,8 @@ public final class WindowThread implements Executor, Relay, AutoCloseable {
                     if (condition.call()) {
                         seen.complete(true);
                     } else if (!seen.isDone()) {
-                        CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS, WindowThread.this).execute(this);
+                        CompletableFuture.delayedExecutor(2, TimeUnit.MILLISECONDS, WindowThread.this)
+                                .execute(this);
                     }
                 } catch (Exception e) {
                     seen.completeExceptionally(e);

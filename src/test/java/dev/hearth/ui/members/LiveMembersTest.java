@@ -15,7 +15,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class LiveMembersTest {
-    private final ClusterSpec spec = Objects.requireNonNull(ClusterDrafts.check(Samples.draft()).spec());
+    private final ClusterSpec spec =
+            Objects.requireNonNull(ClusterDrafts.check(Samples.draft()).spec());
     private final FakeWorkbench bench = new FakeWorkbench();
     private final Deque<Runnable> background = new ArrayDeque<>();
     private final LiveMembers live = new LiveMembers(bench, background::add, Runnable::run);
@@ -24,7 +25,9 @@ class LiveMembersTest {
     void theNodesAreFollowedUntilNobodyLooks() {
         live.follow(spec, List.of());
         background.remove().run();
-        assertEquals(spec.nodes().size(), live.liveProperty().getValue().orElseThrow().members().size());
+        assertEquals(
+                spec.nodes().size(),
+                live.liveProperty().getValue().orElseThrow().members().size());
         assertEquals(1, bench.watches);
         live.stop();
         background.remove().run();

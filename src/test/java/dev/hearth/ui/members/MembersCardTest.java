@@ -25,7 +25,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(HeadlessToolkit.class)
 class MembersCardTest {
-    private static final List<Member> MEMBERS = List.of(new Member("node1", Role.SERVER, "192.168.100.201", "True", "True", "v1.36.3+k3s1"),
+    private static final List<Member> MEMBERS = List.of(
+            new Member("node1", Role.SERVER, "192.168.100.201", "True", "True", "v1.36.3+k3s1"),
             new Member("node2", Role.SERVER, "192.168.100.202", "Unknown", "Unknown", "v1.36.3+k3s1"),
             new Member("node3", Role.AGENT, "192.168.100.203", "False", "-", "v1.36.3+k3s1"));
 
@@ -33,31 +34,59 @@ class MembersCardTest {
     @ParameterizedTest
     @CsvSource({"376,?", "506,Unbekannt"})
     void everyWordOfANodeThatIsAwayCanBeRead(int width, String shown) {
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new MembersCard("some", MEMBERS, new SimpleObjectProperty<>(Optional.empty()), Texts.in(Locale.GERMAN)), width, 300));
+        Stage stage = Ui.get(() -> Screenshots.show(
+                Theme.LIGHT,
+                new MembersCard("some", MEMBERS, new SimpleObjectProperty<>(Optional.empty()), Texts.in(Locale.GERMAN)),
+                width,
+                300));
         Screenshots.settle(stage);
         assertEquals(List.of(), Ui.get(() -> Clipped.in(stage.getScene().getRoot())));
-        Node cell = Ui.get(() -> stage.getScene().getRoot().lookupAll(".table-cell").stream().filter(each -> each instanceof TableCell<?, ?> one && shown.equals(one.getText())).findFirst().orElseThrow());
+        Node cell = Ui.get(() -> stage.getScene().getRoot().lookupAll(".table-cell").stream()
+                .filter(each -> each instanceof TableCell<?, ?> one && shown.equals(one.getText()))
+                .findFirst()
+                .orElseThrow());
         assertEquals("Unbekannt", cell.getAccessibleText());
         Ui.run(stage::close);
     }
 
     @Test
     void eachConditionHasItsOwnSign() {
-        List<Member> joining = List.of(new Member("node1", Role.SERVER, "192.168.1.11", "True", "False", "v1.36.3+k3s1"));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new MembersCard("some", joining, new SimpleObjectProperty<>(Optional.empty()), Texts.in(Locale.ENGLISH)), 506, 300));
+        List<Member> joining =
+                List.of(new Member("node1", Role.SERVER, "192.168.1.11", "True", "False", "v1.36.3+k3s1"));
+        Stage stage = Ui.get(() -> Screenshots.show(
+                Theme.LIGHT,
+                new MembersCard(
+                        "some", joining, new SimpleObjectProperty<>(Optional.empty()), Texts.in(Locale.ENGLISH)),
+                506,
+                300));
         Screenshots.settle(stage);
-        assertEquals(List.of("Yes true", "No false"), Ui.get(() -> stage.getScene().getRoot().lookupAll(".table-cell").stream().map(TableCell.class::cast)
-                .filter(cell -> cell.getGraphic() != null).map(cell -> cell.getText() + " " + cell.getGraphic().getStyleClass().contains("h-done")).toList()));
+        assertEquals(
+                List.of("Yes true", "No false"),
+                Ui.get(() -> stage.getScene().getRoot().lookupAll(".table-cell").stream()
+                        .map(TableCell.class::cast)
+                        .filter(cell -> cell.getGraphic() != null)
+                        .map(cell -> cell.getText() + " "
+                                + cell.getGraphic().getStyleClass().contains("h-done"))
+                        .toList()));
         Ui.run(stage::close);
     }
 
     @Test
     void aServerThatIsGoneIsNotSaidToVote() {
-        List<Member> gone = List.of(new Member("node1", Role.SERVER, "192.168.1.11", "Unknown", "True", "v1.36.3+k3s1"));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new MembersCard("some", gone, new SimpleObjectProperty<>(Optional.empty()), Texts.in(Locale.ENGLISH)), 506, 300));
+        List<Member> gone =
+                List.of(new Member("node1", Role.SERVER, "192.168.1.11", "Unknown", "True", "v1.36.3+k3s1"));
+        Stage stage = Ui.get(() -> Screenshots.show(
+                Theme.LIGHT,
+                new MembersCard("some", gone, new SimpleObjectProperty<>(Optional.empty()), Texts.in(Locale.ENGLISH)),
+                506,
+                300));
         Screenshots.settle(stage);
-        assertEquals(List.of("node1", "Server", "192.168.1.11", "Unknown", "–"), Ui.get(() -> stage.getScene().getRoot().lookupAll(".table-cell").stream().map(cell -> ((TableCell<?, ?>) cell).getText())
-                .filter(text -> text != null && !text.isEmpty()).toList()));
+        assertEquals(
+                List.of("node1", "Server", "192.168.1.11", "Unknown", "–"),
+                Ui.get(() -> stage.getScene().getRoot().lookupAll(".table-cell").stream()
+                        .map(cell -> ((TableCell<?, ?>) cell).getText())
+                        .filter(text -> text != null && !text.isEmpty())
+                        .toList()));
         Ui.run(stage::close);
     }
 
@@ -65,7 +94,12 @@ class MembersCardTest {
     @CsvSource({"376", "506"})
     void theTitleStandsWholeBesideALongNote(int width) {
         LiveMembers.Live silent = new LiveMembers.Live(MEMBERS, Optional.of(Samples.NOW), Optional.empty());
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new MembersCard("some", MEMBERS, new SimpleObjectProperty<>(Optional.of(silent)), Texts.in(Locale.GERMAN)), width, 300));
+        Stage stage = Ui.get(() -> Screenshots.show(
+                Theme.LIGHT,
+                new MembersCard(
+                        "some", MEMBERS, new SimpleObjectProperty<>(Optional.of(silent)), Texts.in(Locale.GERMAN)),
+                width,
+                300));
         Screenshots.settle(stage);
         assertEquals(List.of(), Ui.get(() -> Clipped.in(stage.getScene().getRoot())));
         Ui.run(stage::close);

@@ -21,12 +21,22 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class DetailPaneTest {
     private static StepDetail step(int ordinal, StepStatus status) {
-        return new StepDetail(ordinal, "Step " + ordinal, "node1", status, false, List.of(new StepDetail.Fact("changes", "a line\n".repeat(60), false)), Optional.empty(), Optional.empty(), "");
+        return new StepDetail(
+                ordinal,
+                "Step " + ordinal,
+                "node1",
+                status,
+                false,
+                List.of(new StepDetail.Fact("changes", "a line\n".repeat(60), false)),
+                Optional.empty(),
+                Optional.empty(),
+                "");
     }
 
     @Test
     void anotherStepIsReadFromItsBeginning() {
-        SimpleObjectProperty<Optional<StepDetail>> detail = new SimpleObjectProperty<>(Optional.of(step(1, StepStatus.ACTING)));
+        SimpleObjectProperty<Optional<StepDetail>> detail =
+                new SimpleObjectProperty<>(Optional.of(step(1, StepStatus.ACTING)));
         DetailPane pane = Ui.get(() -> new DetailPane(detail, new PlanWords(Texts.in(Locale.ENGLISH)), List::of));
         Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, pane, 400, 200));
         Screenshots.settle(stage);

@@ -30,7 +30,9 @@ class HostKeyCheckTest {
     }
 
     private Optional<String> asked() {
-        return check.questionProperty().get().map(question -> question.keys().getFirst().access().host());
+        return check.questionProperty()
+                .get()
+                .map(question -> question.keys().getFirst().access().host());
     }
 
     private void answer(boolean yes) {
@@ -81,7 +83,9 @@ class HostKeyCheckTest {
     }
 
     private List<String> nodes() {
-        return check.questionProperty().get().orElseThrow().keys().stream().map(UnknownKey::node).toList();
+        return check.questionProperty().get().orElseThrow().keys().stream()
+                .map(UnknownKey::node)
+                .toList();
     }
 
     @Test

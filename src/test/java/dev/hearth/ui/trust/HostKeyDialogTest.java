@@ -42,10 +42,13 @@ class HostKeyDialogTest {
 
     @Test
     void theAnswersAreInTheWindowHoweverManyMachinesThereAre() {
-        List<UnknownKey> keys = IntStream.rangeClosed(1, 9).mapToObj(i -> {
-            SshAccess access = new SshAccess("192.168.5." + i, 22, "admin", new SshAccess.Login.Agent(), null, null);
-            return new UnknownKey("node" + i, access, new FakeHosts().hostKey(access));
-        }).toList();
+        List<UnknownKey> keys = IntStream.rangeClosed(1, 9)
+                .mapToObj(i -> {
+                    SshAccess access =
+                            new SshAccess("192.168.5." + i, 22, "admin", new SshAccess.Login.Agent(), null, null);
+                    return new UnknownKey("node" + i, access, new FakeHosts().hostKey(access));
+                })
+                .toList();
         ObjectProperty<Optional<TrustQuestion>> question = new SimpleObjectProperty<>(Optional.empty());
         Overlay page = Ui.get(() -> new Overlay(new Pane()));
         Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, page, Desk.SMALL_WIDTH, Desk.SMALL_HEIGHT - FRAME));
@@ -76,14 +79,17 @@ class HostKeyDialogTest {
     @Test
     void twoFingerprintsAndWhatTheyMean() {
         for (Locale language : List.of(Locale.ENGLISH, Locale.GERMAN)) {
-            Stage small = changed(Theme.LIGHT, language, Desk.SMALL_WIDTH, Desk.SMALL_HEIGHT - FRAME, new ArrayList<>());
+            Stage small =
+                    changed(Theme.LIGHT, language, Desk.SMALL_WIDTH, Desk.SMALL_HEIGHT - FRAME, new ArrayList<>());
             Screenshots.settle(small);
             assertEquals(List.of(), Ui.get(() -> Clipped.in(small.getScene().getRoot())));
-            assertEquals(List.of(), Ui.get(() -> Accessible.nameless(small.getScene().getRoot())));
+            assertEquals(
+                    List.of(), Ui.get(() -> Accessible.nameless(small.getScene().getRoot())));
             Ui.run(small::close);
         }
         Stage stage = changed(Theme.LIGHT, Locale.ENGLISH, Screenshots.WIDTH, Screenshots.HEIGHT, new ArrayList<>());
-        assertNotNull(Ui.get(() -> stage.getScene().lookup("#host-key-dialog .h-trouble")), "it looks as what it may be");
+        assertNotNull(
+                Ui.get(() -> stage.getScene().lookup("#host-key-dialog .h-trouble")), "it looks as what it may be");
         Screenshots.both(stage, "host-key-changed", theme -> {});
         Ui.run(stage::close);
     }
@@ -98,7 +104,8 @@ class HostKeyDialogTest {
             page.getStyleClass().add("h-page");
             Stage stage = Screenshots.show(theme, page, width, height);
             HostKeyDialog.in(page, question, Texts.in(language));
-            question.set(Optional.of(new TrustQuestion("host-key", List.of(new UnknownKey("node2", access, hosts.hostKey(access))), answers::add)));
+            question.set(Optional.of(new TrustQuestion(
+                    "host-key", List.of(new UnknownKey("node2", access, hosts.hostKey(access))), answers::add)));
             return stage;
         });
     }
@@ -120,8 +127,29 @@ class HostKeyDialogTest {
             page.layout();
             Node trust = page.lookup("#host-key-trust");
             for (int clicks = 2; clicks > 0; clicks--) {
-                for (EventType<MouseEvent> type : List.of(MouseEvent.MOUSE_ENTERED, MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
-                    Event.fireEvent(trust, new MouseEvent(type, 5, 5, 5, 5, MouseButton.PRIMARY, clicks, false, false, false, false, type == MouseEvent.MOUSE_PRESSED, false, false, false, false, true, null));
+                for (EventType<MouseEvent> type :
+                        List.of(MouseEvent.MOUSE_ENTERED, MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
+                    Event.fireEvent(
+                            trust,
+                            new MouseEvent(
+                                    type,
+                                    5,
+                                    5,
+                                    5,
+                                    5,
+                                    MouseButton.PRIMARY,
+                                    clicks,
+                                    false,
+                                    false,
+                                    false,
+                                    false,
+                                    type == MouseEvent.MOUSE_PRESSED,
+                                    false,
+                                    false,
+                                    false,
+                                    false,
+                                    true,
+                                    null));
                 }
                 assertEquals(clicks == 2 ? List.of() : List.of(true), answers);
             }

@@ -38,14 +38,21 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The page of a cluster that stands, with the real recipes and engine on practice machines; one thread plays the window's. */
+/**
+ * The page of a cluster that stands, with the real recipes and engine on practice machines; one thread plays the
+ * window's.
+ */
 class AftercareJourneyTest {
     private final PracticeWorkbench bench = PracticeWorkbench.begin(new LeapClock());
     private final WindowThread window = new WindowThread();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
-    private final DraftModel draft = new DraftModel(bench::check, bench.firstDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
-    private final Autosave autosave = new Autosave(bench.clusters(), draft, window, (wait, task) -> () -> {}, problem -> {});
-    private final PageContext context = new PageContext(bench, draft, Texts.in(Locale.ENGLISH), window, background, bench.clock());
+    private final DraftModel draft = new DraftModel(
+            bench::check,
+            bench.firstDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+    private final Autosave autosave =
+            new Autosave(bench.clusters(), draft, window, (wait, task) -> () -> {}, problem -> {});
+    private final PageContext context =
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), window, background, bench.clock());
     private final ClusterViewModel cluster = new ClusterViewModel(context, (wait, task) -> () -> {}, () -> 0.5);
     private final AftercareViewModel aftercare = new AftercareViewModel(context, cluster);
     private final BlockingQueue<Boolean> ends = new LinkedBlockingQueue<>();
@@ -65,11 +72,16 @@ class AftercareJourneyTest {
             cluster.left();
             run.entered();
         });
-        run.onErrand((prepared, well) -> {
-            aftercare.ended();
-            ends.add(well);
-        }, ways::add);
-        assertEquals(Event.Outcome.READY, bench.start(bench.prepare(draft.spec().orElseThrow()), Event.Mode.APPLY, entry -> {}, line -> {}).await());
+        run.onErrand(
+                (prepared, well) -> {
+                    aftercare.ended();
+                    ends.add(well);
+                },
+                ways::add);
+        assertEquals(
+                Event.Outcome.READY,
+                bench.start(bench.prepare(draft.spec().orElseThrow()), Event.Mode.APPLY, entry -> {}, line -> {})
+                        .await());
     }
 
     @AfterEach
@@ -82,7 +94,8 @@ class AftercareJourneyTest {
 
     private void looked() {
         window.execute(cluster::entered);
-        window.await("it was looked at", () -> cluster.lookedAtProperty().getValue().isPresent());
+        window.await(
+                "it was looked at", () -> cluster.lookedAtProperty().getValue().isPresent());
     }
 
     @Test
@@ -90,8 +103,17 @@ class AftercareJourneyTest {
         looked();
         window.run(() -> aftercare.answer(Errand.REMOVAL, "node3", "node3", true));
         assertTrue(ends.take());
-        window.await("it is struck here", () -> draft.get().nodes().stream().map(ClusterDraft.Node::name).toList().equals(List.of("node1", "node2")));
-        assertEquals(List.of("node1", "node2"), bench.clusters().load(draft.get().name()).nodes().stream().map(ClusterDraft.Node::name).toList());
+        window.await(
+                "it is struck here",
+                () -> draft.get().nodes().stream()
+                        .map(ClusterDraft.Node::name)
+                        .toList()
+                        .equals(List.of("node1", "node2")));
+        assertEquals(
+                List.of("node1", "node2"),
+                bench.clusters().load(draft.get().name()).nodes().stream()
+                        .map(ClusterDraft.Node::name)
+                        .toList());
         assertFalse(window.get(run::primary));
         assertEquals(PageId.CLUSTER, ways.take());
         looked();
@@ -105,23 +127,44 @@ class AftercareJourneyTest {
         window.run(() -> aftercare.answer(Errand.SNAPSHOT, "", "", false));
         assertTrue(ends.take());
         window.run(() -> aftercare.ask(Errand.SNAPSHOT));
-        window.await("they are listed", () -> aftercare.snapshotsProperty().getValue().answer().isPresent());
-        Snapshot taken = window.get(() -> aftercare.snapshotsProperty().getValue().answer().orElseThrow().all().getFirst());
+        window.await(
+                "they are listed",
+                () -> aftercare.snapshotsProperty().getValue().answer().isPresent());
+        Snapshot taken = window.get(() -> aftercare
+                .snapshotsProperty()
+                .getValue()
+                .answer()
+                .orElseThrow()
+                .all()
+                .getFirst());
         assertEquals(Snapshot.By.HEARTH, taken.by());
-        window.run(() -> aftercare.answer(Errand.RESTORE, taken.name(), draft.get().name(), false));
+        window.run(
+                () -> aftercare.answer(Errand.RESTORE, taken.name(), draft.get().name(), false));
         assertTrue(ends.take());
         Instant before = window.get(() -> cluster.lookedAtProperty().getValue().orElseThrow());
         window.run(cluster::entered);
-        window.await("it was looked at again", () -> cluster.lookedAtProperty().getValue().filter(before::isBefore).isPresent());
+        window.await(
+                "it was looked at again",
+                () -> cluster.lookedAtProperty()
+                        .getValue()
+                        .filter(before::isBefore)
+                        .isPresent());
         assertEquals(List.of(), window.get(() -> cluster.problems().getValue()));
     }
 
     @Test
     void aClusterThatStandsIsAdoptedUnderAnotherName() throws Exception {
         Arrival.Arrived second = adopted();
-        assertEquals(List.of(), bench.check(second.draft()).problems().stream().flatMap(problem -> Optional.ofNullable(problem.field()).stream()).map(Field::path).toList());
+        assertEquals(
+                List.of(),
+                bench.check(second.draft()).problems().stream()
+                        .flatMap(problem -> Optional.ofNullable(problem.field()).stream())
+                        .map(Field::path)
+                        .toList());
         assertTrue(second.stands());
-        assertEquals(List.of("node1", "node2", "node3"), second.draft().nodes().stream().map(ClusterDraft.Node::name).toList());
+        assertEquals(
+                List.of("node1", "node2", "node3"),
+                second.draft().nodes().stream().map(ClusterDraft.Node::name).toList());
         assertEquals(second.draft(), bench.clusters().load("second"));
     }
 
@@ -129,14 +172,24 @@ class AftercareJourneyTest {
     @Test
     void oneWithoutASharedAddressIsWatchedToo() throws Exception {
         ObjectRef kubeVip = new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds");
-        bench.homelab().apis().open("192.168.5.11", bench.kubeconfigs().load(bench.kubeconfig(draft.get().name()))).objects().delete(kubeVip);
+        bench.homelab()
+                .apis()
+                .open(
+                        "192.168.5.11",
+                        bench.kubeconfigs().load(bench.kubeconfig(draft.get().name())))
+                .objects()
+                .delete(kubeVip);
         Arrival.Arrived second = adopted();
         assertTrue(second.stands());
         assertEquals("192.168.5.11", second.draft().network().vip());
         window.run(() -> autosave.open(second.draft(), Optional.of(second.draft())));
         looked();
-        window.await("it is healthy", () -> bench.clusters().list().stream().filter(saved -> saved.name().equals("second")).flatMap(saved -> saved.looked().stream())
-                .anyMatch(look -> look.level() == Health.Level.HEALTHY));
+        window.await(
+                "it is healthy",
+                () -> bench.clusters().list().stream()
+                        .filter(saved -> saved.name().equals("second"))
+                        .flatMap(saved -> saved.looked().stream())
+                        .anyMatch(look -> look.level() == Health.Level.HEALTHY));
         assertEquals(List.of(), window.get(() -> cluster.problems().getValue()));
     }
 
@@ -148,7 +201,10 @@ class AftercareJourneyTest {
         window.run(() -> {
             adoption.arrival().onArrived(arrived::add);
             adoption.name().textProperty().set("second");
-            adoption.nodes().field("nodes.host").textProperty().set(mine.nodes().getFirst().host());
+            adoption.nodes()
+                    .field("nodes.host")
+                    .textProperty()
+                    .set(mine.nodes().getFirst().host());
             adoption.nodes().field("ssh.user").textProperty().set(mine.ssh().user());
             adoption.nodes().field("ssh.login").textProperty().set("password");
             adoption.nodes().field("ssh.password").textProperty().set("practice");
@@ -156,7 +212,9 @@ class AftercareJourneyTest {
             adoption.ask();
         });
         window.await("it was asked", () -> !adoption.busyProperty().getValue());
-        assertEquals(Optional.empty(), window.get(() -> adoption.lookProperty().getValue().problem()));
+        assertEquals(
+                Optional.empty(),
+                window.get(() -> adoption.lookProperty().getValue().problem()));
         window.run(adoption::open);
         return arrived.take();
     }
@@ -170,6 +228,7 @@ class AftercareJourneyTest {
         assertTrue(ends.take());
         assertFalse(window.get(run::primary));
         assertEquals(PageId.WELCOME, ways.take());
-        assertTrue(bench.clusters().list().stream().allMatch(saved -> saved.builtAt().isEmpty()));
+        assertTrue(bench.clusters().list().stream()
+                .allMatch(saved -> saved.builtAt().isEmpty()));
     }
 }

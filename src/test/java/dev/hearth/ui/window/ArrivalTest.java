@@ -55,7 +55,8 @@ class ArrivalTest {
     private void open() {
         bench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         window = Ui.get(() -> TestWindow.on(bench).in(Theme.LIGHT));
-        stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
     }
 
     private void picture(String name, String focus) {
@@ -72,7 +73,9 @@ class ArrivalTest {
 
     private void type(String selector, String text) {
         // a choice and a field are called alike
-        Ui.run(() -> window.session.view().lookupAll(selector).stream().filter(TextInputControl.class::isInstance).forEach(field -> ((TextInputControl) field).setText(text)));
+        Ui.run(() -> window.session.view().lookupAll(selector).stream()
+                .filter(TextInputControl.class::isInstance)
+                .forEach(field -> ((TextInputControl) field).setText(text)));
     }
 
     private PageId page() {
@@ -120,7 +123,10 @@ class ArrivalTest {
         assertEquals(PageId.CLUSTER, page());
         Ui.run(() -> window.session.wizard().go(PageId.NETWORK));
         picture("network-alone", "#name");
-        assertEquals(List.of(), Ui.get(() -> window.session.wizard().currentPage().problems().getValue()), "the address is that server's, and no conflict");
+        assertEquals(
+                List.of(),
+                Ui.get(() -> window.session.wizard().currentPage().problems().getValue()),
+                "the address is that server's, and no conflict");
         Ui.run(stage::close);
     }
 
@@ -159,7 +165,8 @@ class ArrivalTest {
     void aKitIsOpenedByItsPassphrase() {
         bench.kits.passphrases.put(KIT, "lantern-orbit");
         bench.kits.plan = Optional.of("name: home");
-        bench.planFile = new PlanFiles.Read(Samples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")), List.of());
+        bench.planFile = new PlanFiles.Read(
+                Samples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")), List.of());
         open();
         click("#welcome-kit");
         type("#kit-opening-passphrase", "lantern");
@@ -182,10 +189,14 @@ class ArrivalTest {
         bench.kits.plan = Optional.of("name: home");
         bench.planFile = new PlanFiles.Read(Samples.draft(), List.of());
         ClusterDraft attic = Samples.draft().withName("attic");
-        ((FakeKeychain) bench.keychain).entries.put("attic", Passwords.toKeep(Map.of(SecretRef.recoveryPassphrase(), Secret.of("attic")), attic));
+        ((FakeKeychain) bench.keychain)
+                .entries.put(
+                        "attic", Passwords.toKeep(Map.of(SecretRef.recoveryPassphrase(), Secret.of("attic")), attic));
         open();
         Ui.run(() -> window.session.begin(attic));
-        Ui.await("the keychain has told", () -> bench.find(SecretRef.recoveryPassphrase()).isPresent());
+        Ui.await(
+                "the keychain has told",
+                () -> bench.find(SecretRef.recoveryPassphrase()).isPresent());
         Ui.run(() -> window.session.wizard().lead(PageId.WELCOME));
         click("#welcome-kit");
         type("#kit-opening-passphrase", "lantern-orbit");
@@ -228,15 +239,24 @@ class ArrivalTest {
             stage.setWidth(width);
             stage.setHeight(height);
         });
-        Ui.await("the window has its size", () -> stage.getScene().getWidth() == width && stage.getScene().getHeight() == height);
+        Ui.await(
+                "the window has its size",
+                () -> stage.getScene().getWidth() == width && stage.getScene().getHeight() == height);
         click("#welcome-adoption");
         type("#name", "home");
         type("#nodes-host", "192.168.1.11");
         type("#ssh-user", "admin");
         click("#adoption-next");
-        assertEquals(1, Ui.get(() -> ((VBox) window.session.view().lookup("#adoption-problems")).getChildren().size()));
+        assertEquals(
+                1,
+                Ui.get(() -> ((VBox) window.session.view().lookup("#adoption-problems"))
+                        .getChildren()
+                        .size()));
         assertEquals(List.of(), Ui.get(() -> Clipped.in(window.session.view())));
-        assertEquals(new BoundingBox(0, 0, width, height), Ui.get(() -> window.session.view().getBoundsInParent()), "nothing is drawn outside");
+        assertEquals(
+                new BoundingBox(0, 0, width, height),
+                Ui.get(() -> window.session.view().getBoundsInParent()),
+                "nothing is drawn outside");
         Ui.run(stage::close);
     }
 
@@ -245,7 +265,9 @@ class ArrivalTest {
     }
 
     private void press(KeyCode code) {
-        Ui.run(() -> Event.fireEvent(stage.getScene().getFocusOwner(), new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false)));
+        Ui.run(() -> Event.fireEvent(
+                stage.getScene().getFocusOwner(),
+                new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false)));
     }
 
     private Bounds place(String selector) {
@@ -255,7 +277,12 @@ class ArrivalTest {
 
     /** Those of them that are there and not hidden with what they are in. */
     private List<String> seen(String... selectors) {
-        return Stream.of(selectors).map(window.session.view()::lookup).filter(Objects::nonNull)
-                .filter(node -> Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible)).map(Node::getId).toList();
+        return Stream.of(selectors)
+                .map(window.session.view()::lookup)
+                .filter(Objects::nonNull)
+                .filter(node ->
+                        Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
+                .map(Node::getId)
+                .toList();
     }
 }

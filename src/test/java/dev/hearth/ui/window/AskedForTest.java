@@ -40,13 +40,16 @@ class AskedForTest {
         FakeWorkbench bench = new FakeWorkbench();
         bench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         bench.listed.add(new Saved("home", Samples.NOW, Optional.of(Samples.NOW), 3, Optional.empty()));
-        bench.shut = Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
+        bench.shut =
+                Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
         bench.hosts.locked.add("~/.ssh/id_ed25519");
         TestWindow window = Ui.get(() -> TestWindow.on(bench));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         click(stage, "#open-home");
         click(stage, "#cluster-asked-nodes");
-        assertEquals("ssh-passphrase", Ui.get(() -> stage.getScene().getFocusOwner().getId()));
+        assertEquals(
+                "ssh-passphrase", Ui.get(() -> stage.getScene().getFocusOwner().getId()));
         Ui.run(stage::close);
     }
 
@@ -55,7 +58,8 @@ class AskedForTest {
         FakeWorkbench bench = new FakeWorkbench();
         bench.listed.add(new Saved("attic", Samples.NOW, Optional.empty(), 3, Optional.empty()));
         TestWindow window = Ui.get(() -> TestWindow.on(bench));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         click(stage, "#open-attic");
         assertEquals(PageId.NODES, window.session.wizard().currentProperty().get());
         Ui.run(stage::close);
@@ -74,12 +78,15 @@ class AskedForTest {
             session.begin(Samples.draft().withName("cabin"));
             assertEquals(typed, session.draft().get());
             assertEquals(PageId.WELCOME, session.wizard().currentProperty().get());
-            assertEquals(List.of(ProblemCode.STORE_UNWRITABLE), session.wizard().told().stream().map(Problem::code).toList());
+            assertEquals(
+                    List.of(ProblemCode.STORE_UNWRITABLE),
+                    session.wizard().told().stream().map(Problem::code).toList());
             bench.storeProblem = Optional.empty();
             session.begin(Samples.draft().withName("cabin"));
             assertEquals("cabin", session.draft().get().name());
             assertTrue(bench.saved.contains(typed));
-            assertEquals(List.of(), session.wizard().page(PageId.WELCOME).problems().getValue());
+            assertEquals(
+                    List.of(), session.wizard().page(PageId.WELCOME).problems().getValue());
         });
     }
 
@@ -88,17 +95,21 @@ class AskedForTest {
         FakeWorkbench bench = new FakeWorkbench();
         bench.listed.add(new Saved("attic", Samples.NOW, Optional.empty(), 3, Optional.empty()));
         bench.past.put("attic", Samples.cutOff(Samples.NOW));
-        bench.shut = Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
+        bench.shut =
+                Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
         bench.hosts.locked.add("~/.ssh/id_ed25519");
         TestWindow window = Ui.get(() -> TestWindow.on(bench));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         click(stage, "#open-attic");
         assertEquals(PageId.REVIEW, window.session.wizard().currentProperty().get());
         assertEquals("C_ontinue", ((Labeled) stage.getScene().lookup("#next")).getText());
         for (String way : List.of("#review-go-nodes", "#next")) {
             click(stage, way);
             assertEquals(PageId.NODES, window.session.wizard().currentProperty().get());
-            assertEquals("ssh-passphrase", Ui.get(() -> stage.getScene().getFocusOwner().getId()));
+            assertEquals(
+                    "ssh-passphrase",
+                    Ui.get(() -> stage.getScene().getFocusOwner().getId()));
             click(stage, "#step-review");
         }
         bench.shut = Optional.empty();
@@ -110,7 +121,8 @@ class AskedForTest {
     @Test
     void theNumberOfProblemsOpensTheirListAndEachLeadsToItsField() {
         TestWindow window = Ui.get(() -> TestWindow.on(new FakeWorkbench()));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> window.session.begin(Samples.conflict()));
         MenuButton count = Ui.get(() -> (MenuButton) stage.getScene().lookup("#problem-count"));
         assertEquals("3 problems", Ui.get(count::getText));
@@ -119,9 +131,16 @@ class AskedForTest {
             count.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.SPACE, false, false, false, false));
             count.fireEvent(new KeyEvent(KeyEvent.KEY_RELEASED, "", "", KeyCode.SPACE, false, false, false, false));
         });
-        Window list = Ui.get(() -> Window.getWindows().stream().filter(each -> each != stage && each.isShowing()).findFirst().orElseThrow());
+        Window list = Ui.get(() -> Window.getWindows().stream()
+                .filter(each -> each != stage && each.isShowing())
+                .findFirst()
+                .orElseThrow());
         Screenshots.both(list, "problem-list", theme -> {});
-        assertEquals(List.of("The gateway: outside of the subnet", "The DHCP range and the pool overlap", "The shared address and node2 overlap"),
+        assertEquals(
+                List.of(
+                        "The gateway: outside of the subnet",
+                        "The DHCP range and the pool overlap",
+                        "The shared address and node2 overlap"),
                 Ui.get(() -> count.getItems().stream().map(MenuItem::getText).toList()));
         List<String> fields = new ArrayList<>();
         for (MenuItem item : Ui.get(() -> List.copyOf(count.getItems()))) {

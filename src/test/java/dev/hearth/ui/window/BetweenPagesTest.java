@@ -36,13 +36,15 @@ class BetweenPagesTest {
     private static final String GOOD = "lantern-orbit-mussel-thirteen";
     private final FakeWorkbench bench = new FakeWorkbench();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final PageContext context = new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW);
+    private final PageContext context =
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW);
     private final NetworkViewModel network = new NetworkViewModel(context);
     private final NodesViewModel nodes = new NodesViewModel(context);
     private final CertificatesViewModel certificates = new CertificatesViewModel(context);
     private final RecoveryViewModel recovery = new RecoveryViewModel(context);
     private final ReviewViewModel review = new ReviewViewModel(context);
-    private final WizardViewModel wizard = new WizardViewModel(draft, List.of(network, nodes, certificates, recovery, review));
+    private final WizardViewModel wizard =
+            new WizardViewModel(draft, List.of(network, nodes, certificates, recovery, review));
 
     BetweenPagesTest() {
         nodes.onReady(wizard::advance);
@@ -55,8 +57,10 @@ class BetweenPagesTest {
 
     @Test
     void theMachinesAreCheckedWhileTheDomainIsStillMissing() {
-        draft.open(Samples.draft().withPlatform(ClusterDraft.Platform.empty().withCertificates(
-                new ClusterDraft.Certificates("", "", "cloudflare", ClusterDraft.Route53.empty(), ClusterDraft.Rfc2136.empty()))));
+        draft.open(Samples.draft()
+                .withPlatform(ClusterDraft.Platform.empty()
+                        .withCertificates(new ClusterDraft.Certificates(
+                                "", "", "cloudflare", ClusterDraft.Route53.empty(), ClusterDraft.Rfc2136.empty()))));
         wizard.carryOn();
         assertEquals(PageId.NODES, wizard.currentProperty().get());
         wizard.next();
@@ -94,7 +98,9 @@ class BetweenPagesTest {
         assertEquals(Optional.empty(), bench.find(SecretRef.recoveryPassphrase()), "neither kit nor keychain gets it");
         wizard.next();
         assertEquals(PageId.RECOVERY, wizard.currentProperty().get());
-        assertEquals(Optional.of(ProblemCode.PASSPHRASE_DIFFERS), recovery.field("recovery.repeat").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.PASSPHRASE_DIFFERS),
+                recovery.field("recovery.repeat").problemProperty().get().map(Problem::code));
         passphrase(GOOD, GOOD);
         wizard.go(PageId.REVIEW);
         wizard.next();
@@ -116,12 +122,16 @@ class BetweenPagesTest {
     }
 
     private List<String> hindrances() {
-        return review.problems().getValue().stream().filter(problem -> problem.code() == ProblemCode.CHECKS_OPEN).map(problem -> problem.args().getOrDefault("code", "")).toList();
+        return review.problems().getValue().stream()
+                .filter(problem -> problem.code() == ProblemCode.CHECKS_OPEN)
+                .map(problem -> problem.args().getOrDefault("code", ""))
+                .toList();
     }
 
     @Test
     void whatWasDecidedAboutAMachineIsNotAboutTheNextOneOfItsName() {
-        Decisions decided = new Decisions(Set.of("node3/res.mem", "node1/res.mem", "lan/192.168.1.200"), Set.of("node3/net.fw"));
+        Decisions decided =
+                new Decisions(Set.of("node3/res.mem", "node1/res.mem", "lan/192.168.1.200"), Set.of("node3/net.fw"));
         Decisions others = new Decisions(Set.of("node1/res.mem", "lan/192.168.1.200"), Set.of());
         draft.open(Samples.draft().withDecisions(decided));
         nodes.entered();
@@ -162,7 +172,10 @@ class BetweenPagesTest {
     }
 
     private List<Field> keyProblems() {
-        return draft.toldProperty().get().stream().filter(problem -> problem.code() == ProblemCode.SSH_KEY_UNREADABLE).map(Problem::field).toList();
+        return draft.toldProperty().get().stream()
+                .filter(problem -> problem.code() == ProblemCode.SSH_KEY_UNREADABLE)
+                .map(Problem::field)
+                .toList();
     }
 
     @Test
@@ -172,6 +185,9 @@ class BetweenPagesTest {
         assertFalse(network.look().busyProperty().get().isEmpty());
         network.propose();
         assertEquals(List.of(), network.look().busyProperty().get());
-        assertFalse(draft.seenProperty().get().at(Ipv4.of(draft.get().network().vip())).isPresent());
+        assertFalse(draft.seenProperty()
+                .get()
+                .at(Ipv4.of(draft.get().network().vip()))
+                .isPresent());
     }
 }

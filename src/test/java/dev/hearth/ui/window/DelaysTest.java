@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 
 class DelaysTest {
     private final CompletableFuture<Throwable> fault = new CompletableFuture<>();
-    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().uncaughtExceptionHandler((thread, thrown) -> fault.complete(thrown)).factory());
+    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform()
+            .daemon()
+            .uncaughtExceptionHandler((thread, thrown) -> fault.complete(thrown))
+            .factory());
     private final Autosave.Delay delays = new Delays(later);
 
     @AfterEach
@@ -37,7 +39,11 @@ class DelaysTest {
     @Test
     void whatIsForgottenInTimeIsNotDone() {
         delays.after(Duration.ofHours(1), () -> {}).run();
-        assertEquals(List.of(true), later.shutdownNow().stream().map(task -> ((Future<?>) task).isCancelled()).toList());
+        assertEquals(
+                List.of(true),
+                later.shutdownNow().stream()
+                        .map(task -> ((Future<?>) task).isCancelled())
+                        .toList());
     }
 
     @Test

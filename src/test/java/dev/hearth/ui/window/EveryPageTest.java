@@ -38,7 +38,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class EveryPageTest {
     /** Keys, names of the practice homelab, of its parts, objects and steps: the same in every language. */
-    private static final Pattern FACTS = Pattern.compile("(?i)ctrl|shift|\\w+://\\S+|~?/[\\w./-]+|[\\w-]+(\\.[\\w-]+)+|\\w+/[\\w./-]+|practice|home(lab)?\\b|node\\d|(argo-cd|cert-manager|metallb|sealed-secrets|traefik) v?[\\d.]+ \\w+|(?-i:[A-Z]\\w+ [a-z][\\w-]*/\\S+|([A-Z][a-z]+){2,} \\S+|(Secret|Namespace) \\S+)|Ready|VIP");
+    private static final Pattern FACTS = Pattern.compile(
+            "(?i)ctrl|shift|\\w+://\\S+|~?/[\\w./-]+|[\\w-]+(\\.[\\w-]+)+|\\w+/[\\w./-]+|practice|home(lab)?\\b|node\\d|(argo-cd|cert-manager|metallb|sealed-secrets|traefik) v?[\\d.]+ \\w+|(?-i:[A-Z]\\w+ [a-z][\\w-]*/\\S+|([A-Z][a-z]+){2,} \\S+|(Secret|Namespace) \\S+)|Ready|VIP");
 
     private static final int TRIES = 8;
 
@@ -50,25 +51,35 @@ class EveryPageTest {
 
     @Test
     void everyPageHasItsWordsFromBundlesNamesForEveryControlAndBearsAnotherDirection() throws Exception {
-        // JavaFX lends one layouter to the window's thread and to the one that draws the maps, and takes it back before its memory is free
-        // (PangoGlyphLayout.dispose): with words from right to left that ends the JVM. Who keeps it makes each of them take its own.
+        // JavaFX lends one layouter to the window's thread and to the one that draws the maps, and takes it back before
+        // its memory is free
+        // (PangoGlyphLayout.dispose): with words from right to left that ends the JVM. Who keeps it makes each of them
+        // take its own.
         Ui.run(GlyphLayoutManager::getInstance);
-        try (Desk desk = new Desk(new FakeWorkbench(), new ForgottenPreferences(), Texts.in(Locale.ENGLISH).dressed(Unbundled::pseudo))) {
+        try (Desk desk = new Desk(
+                new FakeWorkbench(),
+                new ForgottenPreferences(),
+                Texts.in(Locale.ENGLISH).dressed(Unbundled::pseudo))) {
             desk.practise();
             Session session = desk.window().session();
             // The shortest plan, which has all kinds of things on its pages.
-            Ui.run(() -> session.draft().edit(draft -> draft.withPlatform(draft.platform().withScope("control-plane"))));
+            Ui.run(() -> session.draft()
+                    .edit(draft -> draft.withPlatform(draft.platform().withScope("control-plane"))));
             Workbench.Prepared prepared = desk.plan();
             Ui.run(() -> session.run(prepared));
-            Ui.await("the cluster is ready", () -> session.draft().ranProperty().get().isPresent());
+            Ui.await(
+                    "the cluster is ready",
+                    () -> session.draft().ranProperty().get().isPresent());
             // What only the whole platform has on its pages.
-            Ui.run(() -> session.draft().edit(draft -> draft.withPlatform(draft.platform().withScope("platform"))));
+            Ui.run(() -> session.draft()
+                    .edit(draft -> draft.withPlatform(draft.platform().withScope("platform"))));
             for (PageId page : PageId.values()) {
                 Ui.run(() -> session.wizard().lead(page));
                 Screenshots.settle(desk.stage());
                 Ui.run(() -> look(page, desk.scene().getRoot()));
                 Ui.run(() -> rests(page, desk.scene().getRoot()));
-                for (NodeOrientation direction : List.of(NodeOrientation.RIGHT_TO_LEFT, NodeOrientation.LEFT_TO_RIGHT)) {
+                for (NodeOrientation direction :
+                        List.of(NodeOrientation.RIGHT_TO_LEFT, NodeOrientation.LEFT_TO_RIGHT)) {
                     Ui.run(() -> desk.scene().getRoot().setNodeOrientation(direction));
                     Screenshots.settle(desk.stage());
                     Ui.run(() -> places(page, direction, desk.scene()));
@@ -87,9 +98,21 @@ class EveryPageTest {
     private void watch(Desk desk, Session session) {
         long longest = 0;
         for (PageId page : PageId.values()) {
-            longest = Math.max(longest, watch(desk.scene(), "to " + page, () -> session.wizard().lead(page), () -> session.wizard().lead(page == PageId.WELCOME ? PageId.DONE : PageId.WELCOME)));
+            longest = Math.max(
+                    longest,
+                    watch(
+                            desk.scene(),
+                            "to " + page,
+                            () -> session.wizard().lead(page),
+                            () -> session.wizard().lead(page == PageId.WELCOME ? PageId.DONE : PageId.WELCOME)));
         }
-        longest = Math.max(longest, watch(desk.scene(), "typing", () -> session.draft().edit(draft -> draft.withName("elsewhere")), () -> session.draft().edit(draft -> draft.withName("home"))));
+        longest = Math.max(
+                longest,
+                watch(
+                        desk.scene(),
+                        "typing",
+                        () -> session.draft().edit(draft -> draft.withName("elsewhere")),
+                        () -> session.draft().edit(draft -> draft.withName("home"))));
         System.out.println("longest on the window's thread: " + longest + " ms");
     }
 
@@ -144,11 +167,18 @@ class EveryPageTest {
         if (part instanceof IndexedCell<?> cell && cell.isEmpty()) {
             return Stream.empty();
         }
-        Stream<Parent> inside = part.getChildrenUnmodifiable().stream().filter(Node::isVisible).filter(Parent.class::isInstance).map(Parent.class::cast).flatMap(EveryPageTest::restless);
+        Stream<Parent> inside = part.getChildrenUnmodifiable().stream()
+                .filter(Node::isVisible)
+                .filter(Parent.class::isInstance)
+                .map(Parent.class::cast)
+                .flatMap(EveryPageTest::restless);
         return part.isNeedsLayout() ? Stream.concat(Stream.of(part), inside) : inside;
     }
 
-    /** From right to left all is mirrored but map and graph, addresses, paths, commands and the log; and arrows point there. */
+    /**
+     * From right to left all is mirrored but map and graph, addresses, paths, commands and the log; and arrows point
+     * there.
+     */
     private void places(PageId page, NodeOrientation direction, Scene scene) {
         Node steps = scene.lookup("#stepper");
         boolean right = steps.localToScene(steps.getLayoutBounds()).getMinX() > scene.getWidth() / 2;
@@ -159,7 +189,8 @@ class EveryPageTest {
             misplaced.add(page + " arrow " + direction);
         }
         for (String picture : List.of("#subnet-map", ".graph", ".h-mono", "#run-log")) {
-            scene.getRoot().lookupAll(picture).stream().filter(node -> node.getEffectiveNodeOrientation() != NodeOrientation.LEFT_TO_RIGHT)
+            scene.getRoot().lookupAll(picture).stream()
+                    .filter(node -> node.getEffectiveNodeOrientation() != NodeOrientation.LEFT_TO_RIGHT)
                     .forEach(node -> misplaced.add(page + " " + picture + " " + node));
         }
         outside(scene.getRoot(), scene.getWidth()).forEach(button -> misplaced.add(page + " " + button));
@@ -172,7 +203,9 @@ class EveryPageTest {
             Bounds bounds = node.localToScene(node.getLayoutBounds());
             if (node instanceof ButtonBase && node.isVisible() && (bounds.getMinX() < 0 || bounds.getMaxX() > width)) {
                 found.add(node.getId() + " " + bounds);
-            } else if (node instanceof Parent inner && node.isVisible() && !node.getStyleClass().contains("graph")) {
+            } else if (node instanceof Parent inner
+                    && node.isVisible()
+                    && !node.getStyleClass().contains("graph")) {
                 found.addAll(outside(inner, width));
             }
         }

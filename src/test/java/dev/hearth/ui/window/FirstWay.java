@@ -16,12 +16,13 @@ import java.util.function.Consumer;
 import javafx.scene.input.KeyCode;
 
 /**
- * A program that goes from the first page to the last once, where room is scarcest: in German, whose words are longer, and in the smallest window.
- * {@code installers/prove} starts it in the installed program.
+ * A program that goes from the first page to the last once, where room is scarcest: in German, whose words are longer,
+ * and in the smallest window. {@code installers/prove} starts it in the installed program.
  */
 final class FirstWay {
     /** Before each line that names a page on which the window did not answer for too long. */
     static final String LATE = "late ";
+
     private static final String PASSPHRASE = "lantern-orbit-mussel-thirteen";
 
     private final Desk desk;
@@ -44,7 +45,8 @@ final class FirstWay {
         int code = 1;
         try {
             HeadlessToolkit.start();
-            go(how[0].equals("mouse"), Long.parseLong(how[1])).forEach((page, what) -> System.out.println(LATE + page + ": " + what));
+            go(how[0].equals("mouse"), Long.parseLong(how[1]))
+                    .forEach((page, what) -> System.out.println(LATE + page + ": " + what));
             System.out.printf(Locale.ROOT, "allowed %.0f%n", Watchdog.MOST_MILLIS * Watchdog.slowness());
             HeadlessToolkit.check();
             code = 0;
@@ -57,7 +59,8 @@ final class FirstWay {
 
     private static Map<String, String> go(boolean mouse, long most) {
         Texts texts = Texts.in(Locale.GERMAN);
-        try (Desk desk = Desk.inTime(new FakeWorkbench(), texts); Tour tour = new Tour(desk, new Watchdog(most, Watchdog.MOST_MILLIS))) {
+        try (Desk desk = Desk.inTime(new FakeWorkbench(), texts);
+                Tour tour = new Tour(desk, new Watchdog(most, Watchdog.MOST_MILLIS))) {
             desk.resize(Desk.SMALL_WIDTH, Desk.SMALL_HEIGHT);
             new FirstWay(desk, tour, texts, mouse).walk();
             return tour.late();
@@ -83,7 +86,9 @@ final class FirstWay {
         tour.reads();
         press.accept("next");
         tour.shows(PageId.RUN);
-        Ui.await("the cluster is ready", () -> desk.window().session().draft().ranProperty().get().isPresent());
+        Ui.await(
+                "the cluster is ready",
+                () -> desk.window().session().draft().ranProperty().get().isPresent());
         on(PageId.RUN, "next");
         on(PageId.DONE, "next");
         on(PageId.CLUSTER, "step-network");

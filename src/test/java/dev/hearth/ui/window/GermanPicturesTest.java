@@ -16,7 +16,10 @@ import javafx.scene.control.TextInputControl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** One way through practice in German, whose words are longer. In the light theme alone: the other one has the same widths. */
+/**
+ * One way through practice in German, whose words are longer. In the light theme alone: the other one has the same
+ * widths.
+ */
 @ExtendWith(HeadlessToolkit.class)
 class GermanPicturesTest {
     private static final Texts GERMAN = Texts.in(Locale.GERMAN);
@@ -27,7 +30,8 @@ class GermanPicturesTest {
 
     @Test
     void theWholeWay() {
-        try (desk; tour) {
+        try (desk;
+                tour) {
             desk.practise();
             tour.shows(PageId.NETWORK);
             desk.pictureInLight("german-network");
@@ -40,7 +44,9 @@ class GermanPicturesTest {
             desk.pictureInLight("german-nodes");
             tour.mishap("vip-taken");
             press("preflight-run");
-            Ui.await("the checks are over", () -> desk.window().session().nodes().preflight().current());
+            Ui.await(
+                    "the checks are over",
+                    () -> desk.window().session().nodes().preflight().current());
             press("next");
             tour.shows(PageId.CERTIFICATES);
             press("next");
@@ -52,17 +58,25 @@ class GermanPicturesTest {
             type("recovery-kept-at", "Schreibtisch");
             press("next");
             tour.shows(PageId.REVIEW);
-            Ui.await("it is known what comes", () -> !desk.scene().lookup("#review-files-more").isDisabled());
+            Ui.await(
+                    "it is known what comes",
+                    () -> !desk.scene().lookup("#review-files-more").isDisabled());
             desk.pictureInLight("german-review");
             tour.mishap("node-dies");
             press("next");
             tour.shows(PageId.RUN);
-            Ui.await("the run has failed", () -> desk.scene().lookup("#run-card-retry") != null && !desk.scene().lookup("#run-card-retry").isDisabled());
+            Ui.await(
+                    "the run has failed",
+                    () -> desk.scene().lookup("#run-card-retry") != null
+                            && !desk.scene().lookup("#run-card-retry").isDisabled());
             Ui.await("it was looked what is behind that", desk::diagnosed);
             desk.pictureInLight("german-run-failed");
             tour.mishap("node-dies");
             press("run-card-retry");
-            Ui.await("the cluster is ready", () -> GERMAN.get("run.show-proof").equals(((ButtonBase) desk.scene().lookup("#next")).getText()));
+            Ui.await(
+                    "the cluster is ready",
+                    () -> GERMAN.get("run.show-proof")
+                            .equals(((ButtonBase) desk.scene().lookup("#next")).getText()));
             press("next");
             tour.shows(PageId.DONE);
             desk.pictureInLight("german-done");

@@ -65,7 +65,8 @@ class JourneyTest {
 
     @Test
     void aFritzBoxIsKnownByItsSubnet() {
-        bench.network.interfaces = List.of(new Interface("eth0", Ipv4.of("192.168.178.34"), Cidr.of("192.168.178.0/24"), Ipv4.of("192.168.178.1")));
+        bench.network.interfaces = List.of(new Interface(
+                "eth0", Ipv4.of("192.168.178.34"), Cidr.of("192.168.178.0/24"), Ipv4.of("192.168.178.1")));
         draft.open(ClusterDraft.empty());
         wizard.restart(PageId.NETWORK);
         assertEquals("192.168.178.20-192.168.178.200", draft.get().network().dhcp());
@@ -90,7 +91,13 @@ class JourneyTest {
         network.field("network.subnet").textProperty().set("");
         network.propose();
         assertFalse(network.noRoom().getValue());
-        assertEquals(ProblemCode.FIELD_EMPTY, network.field("network.subnet").problemProperty().get().orElseThrow().code());
+        assertEquals(
+                ProblemCode.FIELD_EMPTY,
+                network.field("network.subnet")
+                        .problemProperty()
+                        .get()
+                        .orElseThrow()
+                        .code());
         draft.set(Samples.draft());
         network.field("network.dhcp").textProperty().set("192.168.1.2-192.168.1.254");
         network.propose();
@@ -106,7 +113,9 @@ class JourneyTest {
         wizard.next();
         assertEquals(PageId.NETWORK, wizard.currentProperty().get());
         assertEquals(ProblemCode.FIELD_EMPTY, focused.getFirst().code());
-        assertEquals(ProblemCode.FIELD_EMPTY, network.field("name").problemProperty().get().orElseThrow().code());
+        assertEquals(
+                ProblemCode.FIELD_EMPTY,
+                network.field("name").problemProperty().get().orElseThrow().code());
     }
 
     @Test
@@ -145,14 +154,29 @@ class JourneyTest {
         draft.set(Samples.draft());
         bench.sweep = (targets, nodes, asked) -> {
             assertEquals(253, targets.size());
-            assertEquals(List.of("node1", "node2", "node3"), nodes.stream().map(node -> node.name()).toList(), "they may see more than the desktop");
+            assertEquals(
+                    List.of("node1", "node2", "node3"),
+                    nodes.stream().map(node -> node.name()).toList(),
+                    "they may see more than the desktop");
             return Samples.seen();
         };
         network.look().lookOrStop();
-        assertEquals(List.of(Owner.VIP, Owner.POOL), network.look().busyProperty().get().stream().map(some -> some.owner()).toList());
-        assertEquals(ProblemCode.PREFLIGHT_VIP_TAKEN, network.field("network.vip").problemProperty().get().orElseThrow().code());
+        assertEquals(
+                List.of(Owner.VIP, Owner.POOL),
+                network.look().busyProperty().get().stream()
+                        .map(some -> some.owner())
+                        .toList());
+        assertEquals(
+                ProblemCode.PREFLIGHT_VIP_TAKEN,
+                network.field("network.vip")
+                        .problemProperty()
+                        .get()
+                        .orElseThrow()
+                        .code());
         assertEquals("Raspberry Pi", network.look().vendorsProperty().get().get("b8:27:eb:99:00:aa"));
-        assertTrue(wizard.currentPage().problems().getValue().isEmpty(), "it keeps nobody from going on: the checks of the nodes will say so again");
+        assertTrue(
+                wizard.currentPage().problems().getValue().isEmpty(),
+                "it keeps nobody from going on: the checks of the nodes will say so again");
         assertEquals(2, wizard.told().size(), "and is counted all the same");
         network.look().mine(network.look().busyProperty().get().getFirst().by().getFirst(), true);
         assertTrue(network.look().busyProperty().get().getFirst().mine());
@@ -166,10 +190,17 @@ class JourneyTest {
         network.look().mine(network.look().busyProperty().get().getFirst().by().getFirst(), false);
         draft.edit(some -> some.withDecisions(some.decisions().accept(List.of("node1/res.mem"), true)));
         network.history().undo();
-        assertEquals(Set.of("lan/192.168.1.200", "node1/res.mem"), draft.get().accepted(), "what was decided about nodes stays");
+        assertEquals(
+                Set.of("lan/192.168.1.200", "node1/res.mem"),
+                draft.get().accepted(),
+                "what was decided about nodes stays");
         network.history().redo();
         network.move(Owner.VIP, AddressRange.of("192.168.1.199"));
-        assertEquals(List.of(Owner.POOL), network.look().busyProperty().get().stream().map(some -> some.owner()).toList());
+        assertEquals(
+                List.of(Owner.POOL),
+                network.look().busyProperty().get().stream()
+                        .map(some -> some.owner())
+                        .toList());
         draft.open(ClusterDraft.empty());
         assertTrue(draft.seenProperty().get().sightings().isEmpty(), "another cluster may be on another network");
     }
@@ -180,8 +211,15 @@ class JourneyTest {
         draft.seenProperty().set(Samples.seen());
         assertEquals(2, network.look().busyProperty().get().size());
         String mac = Samples.seen().at(Ipv4.of("192.168.1.12")).orElseThrow().mac();
-        draft.seenProperty().set(Samples.seen().with(Occupancy.of(List.of(new Sighting(Ipv4.of("192.168.1.200"), Samples.NOW, new TreeSet<>(), mac, "")))));
-        assertEquals(List.of(Owner.POOL), network.look().busyProperty().get().stream().map(some -> some.owner()).toList());
+        draft.seenProperty()
+                .set(Samples.seen()
+                        .with(Occupancy.of(List.of(
+                                new Sighting(Ipv4.of("192.168.1.200"), Samples.NOW, new TreeSet<>(), mac, "")))));
+        assertEquals(
+                List.of(Owner.POOL),
+                network.look().busyProperty().get().stream()
+                        .map(some -> some.owner())
+                        .toList());
     }
 
     @Test
@@ -205,7 +243,9 @@ class JourneyTest {
         draft.set(Samples.draft());
         draft.seenProperty().set(Samples.seen());
         bench.sweep = (targets, nodes, asked) -> {
-            assertEquals(List.of("192.168.1.1", "192.168.1.11", "192.168.1.12", "192.168.1.13"), targets.stream().map(Ipv4::toString).toList());
+            assertEquals(
+                    List.of("192.168.1.1", "192.168.1.11", "192.168.1.12", "192.168.1.13"),
+                    targets.stream().map(Ipv4::toString).toList());
             assertTrue(network.router().asking().getValue());
             return Samples.leases();
         };
@@ -243,7 +283,11 @@ class JourneyTest {
         wizard.go(PageId.REVIEW);
         assertEquals(PageId.NETWORK, wizard.currentProperty().get());
         wizard.reopen(List.of(PageId.NETWORK), PageId.REVIEW);
-        assertEquals(List.of(StepState.VALID, StepState.EMPTY), List.of(wizard.stateOf(PageId.NETWORK).get(), wizard.stateOf(PageId.NODES).get()));
+        assertEquals(
+                List.of(StepState.VALID, StepState.EMPTY),
+                List.of(
+                        wizard.stateOf(PageId.NETWORK).get(),
+                        wizard.stateOf(PageId.NODES).get()));
         wizard.back();
         assertEquals(PageId.NETWORK, wizard.currentProperty().get());
         wizard.go(PageId.REVIEW);
@@ -269,7 +313,11 @@ class JourneyTest {
         draft.set(Samples.draft());
         wizard.carryOn();
         assertEquals(PageId.NODES, wizard.currentProperty().get());
-        assertEquals(List.of(StepState.VALID, StepState.EMPTY), List.of(wizard.stateOf(PageId.NETWORK).get(), wizard.stateOf(PageId.REVIEW).get()));
+        assertEquals(
+                List.of(StepState.VALID, StepState.EMPTY),
+                List.of(
+                        wizard.stateOf(PageId.NETWORK).get(),
+                        wizard.stateOf(PageId.REVIEW).get()));
         draft.set(Samples.conflict());
         wizard.carryOn();
         assertEquals(PageId.NETWORK, wizard.currentProperty().get());
@@ -319,8 +367,11 @@ class JourneyTest {
     @Test
     void findingsHoldTheBuildUntilTheyAreAccepted() {
         bench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        bench.preflight = spec -> new Preflight.Report(Samples.NOW, Samples.findings().findings().stream()
-                .filter(finding -> finding.check().equals("res.disk")).toList());
+        bench.preflight = spec -> new Preflight.Report(
+                Samples.NOW,
+                Samples.findings().findings().stream()
+                        .filter(finding -> finding.check().equals("res.disk"))
+                        .toList());
         draft.set(Samples.draft());
         wizard.next();
         wizard.next();
@@ -343,19 +394,32 @@ class JourneyTest {
     @Test
     void aFailedConnectionNamesItsProblemAtItsNode() {
         bench.hosts.pinned.add("192.168.1.11");
-        bench.hosts.problems.put("192.168.1.11", Problem.blocking(ProblemCode.SSH_REFUSED, Map.of("host", "192.168.1.11", "port", "22")));
+        bench.hosts.problems.put(
+                "192.168.1.11",
+                Problem.blocking(ProblemCode.SSH_REFUSED, Map.of("host", "192.168.1.11", "port", "22")));
         draft.set(Samples.conflict());
         nodes.select(0);
         nodes.test();
-        assertEquals(ProblemCode.SSH_REFUSED, nodes.connections().of(draft.get().nodes().getFirst()).problem().orElseThrow().code());
+        assertEquals(
+                ProblemCode.SSH_REFUSED,
+                nodes.connections()
+                        .of(draft.get().nodes().getFirst())
+                        .problem()
+                        .orElseThrow()
+                        .code());
     }
 
     @Test
     void reviewCountsWhatADryRunWouldDoAndHandsThePlanOn() {
         toReview();
         assertEquals(ReviewViewModel.Phase.LOOKED, review.stateProperty().get().phase());
-        assertEquals(List.of("desktop", "node1", "node2", "node3", "cluster").stream().sorted().toList(),
-                review.stateProperty().get().dry().changes().keySet().stream().sorted().toList());
+        assertEquals(
+                List.of("desktop", "node1", "node2", "node3", "cluster").stream()
+                        .sorted()
+                        .toList(),
+                review.stateProperty().get().dry().changes().keySet().stream()
+                        .sorted()
+                        .toList());
         wizard.next();
         assertTrue(draft.preparedProperty().get().isPresent());
         draft.edit(some -> some.withName("other"));
@@ -365,19 +429,25 @@ class JourneyTest {
     @Test
     void reviewWarnsOfAKitThatStaysHereAndDoesNotHoldTheBuild() {
         toReview();
-        assertEquals(List.of(ProblemCode.KIT_KEPT_NOWHERE), review.problems().getValue().stream().map(Problem::code).toList());
+        assertEquals(
+                List.of(ProblemCode.KIT_KEPT_NOWHERE),
+                review.problems().getValue().stream().map(Problem::code).toList());
         wizard.next();
         assertTrue(draft.preparedProperty().get().isPresent());
-        draft.edit(some -> some.withPlatform(some.platform().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", ""))));
+        draft.edit(some -> some.withPlatform(
+                some.platform().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", ""))));
         assertEquals(List.of(), review.problems().getValue());
     }
 
     @Test
     void reviewSaysWhyThereIsNoPlanAndLooksAgain() {
-        bench.planProblem = Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
+        bench.planProblem =
+                Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         toReview();
         assertEquals(ReviewViewModel.Phase.FAILED, review.stateProperty().get().phase());
-        assertEquals(ProblemCode.MIRROR_UNREACHABLE, review.problems().getValue().getFirst().code());
+        assertEquals(
+                ProblemCode.MIRROR_UNREACHABLE,
+                review.problems().getValue().getFirst().code());
         bench.planProblem = Optional.empty();
         review.look();
         assertEquals(ReviewViewModel.Phase.LOOKED, review.stateProperty().get().phase());

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.event.Event;
 import javafx.geometry.Bounds;
-import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.TableView;
 import javafx.scene.input.MouseEvent;
@@ -69,7 +68,11 @@ class MeanwhileTest {
     }
 
     private static List<String> others(Map<PageId, List<String>> one, Map<PageId, List<String>> other) {
-        return one.keySet().stream().flatMap(page -> other.get(page).stream().filter(part -> !one.get(page).contains(part)).map(part -> page + " " + part)).toList();
+        return one.keySet().stream()
+                .flatMap(page -> other.get(page).stream()
+                        .filter(part -> !one.get(page).contains(part))
+                        .map(part -> page + " " + part))
+                .toList();
     }
 
     private static Map<PageId, List<String>> pages(int pieces) {
@@ -93,14 +96,46 @@ class MeanwhileTest {
 
     /** What can be seen, and where; not in tables, whose columns remember the widths that they had before. */
     private static Stream<String> parts(Parent parent) {
-        return parent.getChildrenUnmodifiable().stream().filter(node -> node.isVisible() && !(node instanceof Text text && text.getText().isEmpty())).flatMap(node -> {
-            Bounds place = node.localToScene(node.getLayoutBounds());
-            String part = "%s %s at %.0f %.0f, %.0f x %.0f".formatted(node.getClass().getSimpleName(), node.getId(), place.getMinX(), place.getMinY(), place.getWidth(), place.getHeight());
-            return Stream.concat(Stream.of(part), node instanceof Parent inner && !(node instanceof TableView) ? parts(inner) : Stream.empty());
-        });
+        return parent.getChildrenUnmodifiable().stream()
+                .filter(node -> node.isVisible()
+                        && !(node instanceof Text text && text.getText().isEmpty()))
+                .flatMap(node -> {
+                    Bounds place = node.localToScene(node.getLayoutBounds());
+                    String part = "%s %s at %.0f %.0f, %.0f x %.0f"
+                            .formatted(
+                                    node.getClass().getSimpleName(),
+                                    node.getId(),
+                                    place.getMinX(),
+                                    place.getMinY(),
+                                    place.getWidth(),
+                                    place.getHeight());
+                    return Stream.concat(
+                            Stream.of(part),
+                            node instanceof Parent inner && !(node instanceof TableView)
+                                    ? parts(inner)
+                                    : Stream.empty());
+                });
     }
 
     private static MouseEvent moved() {
-        return new MouseEvent(MouseEvent.MOUSE_MOVED, 5, 5, 5, 5, null, 0, false, false, false, false, false, false, false, false, false, false, new PickResult(null, 5, 5));
+        return new MouseEvent(
+                MouseEvent.MOUSE_MOVED,
+                5,
+                5,
+                5,
+                5,
+                null,
+                0,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                new PickResult(null, 5, 5));
     }
 }

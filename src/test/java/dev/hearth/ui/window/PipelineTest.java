@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PipelineTest {
-    @TempDir Path devices;
+    @TempDir
+    Path devices;
 
     @Test
     void aCardIsWhatTheKernelDrawsDirectlyWithOrNvidiasOwn() throws Exception {

@@ -91,8 +91,12 @@ class PracticeMenuTest {
             desk.resize(Desk.SMALL_WIDTH, Desk.SMALL_HEIGHT);
             choose(desk, "mishap-vip-taken");
             for (Fault fault : Fault.values()) {
-                String mishap = "mishap." + fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
-                Ui.run(() -> ((Labeled) desk.find("story-text")).setText(german.get("story.chosen", Map.of("mishap", german.get(mishap), "next", german.get(mishap + ".next")))));
+                String mishap =
+                        "mishap." + fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
+                Ui.run(() -> ((Labeled) desk.find("story-text"))
+                        .setText(german.get(
+                                "story.chosen",
+                                Map.of("mishap", german.get(mishap), "next", german.get(mishap + ".next")))));
                 Screenshots.settle(desk.stage());
                 assertEquals(List.of(), Ui.get(() -> Clipped.in(desk.scene().getRoot())), mishap);
             }
@@ -104,9 +108,21 @@ class PracticeMenuTest {
         try (Desk desk = new Desk(new FakeWorkbench())) {
             desk.practise();
             choose(desk, "mishap-dns-key-read-only");
-            assertEquals(PageId.CERTIFICATES, desk.window().session().wizard().currentProperty().get());
-            assertEquals(List.of(), Ui.get(() -> desk.window().session().wizard().currentPage().problems().getValue()), "nothing is left to be entered");
-            assertEquals("The DNS credential may look but not change. Rehearse the practice key on DNS & certificates.", told(desk));
+            assertEquals(
+                    PageId.CERTIFICATES,
+                    desk.window().session().wizard().currentProperty().get());
+            assertEquals(
+                    List.of(),
+                    Ui.get(() -> desk.window()
+                            .session()
+                            .wizard()
+                            .currentPage()
+                            .problems()
+                            .getValue()),
+                    "nothing is left to be entered");
+            assertEquals(
+                    "The DNS credential may look but not change. Rehearse the practice key on DNS & certificates.",
+                    told(desk));
             fire(desk, "rehearse");
             named(desk, "The credential lacks a permission at Amazon Route 53");
             fire(desk, "story-mend");
@@ -132,7 +148,9 @@ class PracticeMenuTest {
         try (Desk desk = new Desk(new FakeWorkbench())) {
             desk.practise();
             choose(desk, "mishap-git-host-key-changed");
-            assertEquals(PageId.GIT, desk.window().session().wizard().currentProperty().get());
+            assertEquals(
+                    PageId.GIT,
+                    desk.window().session().wizard().currentProperty().get());
             fire(desk, "git-test");
             Ui.await("it is asked about", () -> desk.scene().lookup("#host-key-refuse") != null);
             fire(desk, "host-key-refuse");
@@ -179,14 +197,23 @@ class PracticeMenuTest {
             Ui.run(() -> desk.window().session().run(prepared));
             Ui.await("the second server joins", desk.clock::stands);
             List<String> closed = new CopyOnWriteArrayList<>();
-            assertFalse(Ui.get(() -> desk.window().mayClose(desk.stage(), () -> closed.add("closed"))), "its run ends first");
-            assertEquals(1, Ui.get(() -> Window.getWindows().stream().filter(Window::isShowing).count()), "there is nothing to lose");
+            assertFalse(
+                    Ui.get(() -> desk.window().mayClose(desk.stage(), () -> closed.add("closed"))),
+                    "its run ends first");
+            assertEquals(
+                    1,
+                    Ui.get(() -> Window.getWindows().stream()
+                            .filter(Window::isShowing)
+                            .count()),
+                    "there is nothing to lose");
             Ui.await("the run has ended", () -> closed.equals(List.of("closed")));
         }
     }
 
     private static void choose(Desk desk, String id) {
-        Ui.run(() -> items(((MenuButton) desk.scene().lookup("#practice")).getItems().stream()).filter(item -> id.equals(item.getId())).findFirst()
+        Ui.run(() -> items(((MenuButton) desk.scene().lookup("#practice")).getItems().stream())
+                .filter(item -> id.equals(item.getId()))
+                .findFirst()
                 .ifPresentOrElse(PracticeMenuTest::press, () -> {
                     throw new AssertionError("no " + id);
                 }));
@@ -201,6 +228,8 @@ class PracticeMenuTest {
     }
 
     private static Stream<MenuItem> items(Stream<MenuItem> items) {
-        return items.flatMap(item -> item instanceof Menu menu ? Stream.concat(Stream.of(item), items(menu.getItems().stream())) : Stream.of(item));
+        return items.flatMap(item -> item instanceof Menu menu
+                ? Stream.concat(Stream.of(item), items(menu.getItems().stream()))
+                : Stream.of(item));
     }
 }

@@ -34,7 +34,9 @@ class PreferencesTest {
     private final ForgottenPreferences kept = new ForgottenPreferences();
 
     private static void choose(Desk desk, String id, int index) {
-        Ui.run(() -> ((ComboBox<?>) desk.scene().lookup("#preferences-" + id)).getSelectionModel().select(index));
+        Ui.run(() -> ((ComboBox<?>) desk.scene().lookup("#preferences-" + id))
+                .getSelectionModel()
+                .select(index));
     }
 
     private Preferences kept() {
@@ -46,7 +48,8 @@ class PreferencesTest {
         try (Desk desk = new Desk(new FakeWorkbench(), kept)) {
             desk.keys.press(KeyCode.CONTROL, KeyCode.COMMA);
             assertEquals("preferences-theme", desk.keys.focused());
-            assertEquals(List.of(), Ui.get(() -> Accessible.nameless(desk.scene().getRoot())));
+            assertEquals(
+                    List.of(), Ui.get(() -> Accessible.nameless(desk.scene().getRoot())));
             choose(desk, "theme", 2);
             assertEquals(Theme.DARK, Ui.get(() -> Theme.of(desk.scene())));
             choose(desk, "motion", 2);
@@ -59,8 +62,14 @@ class PreferencesTest {
             Ui.run(() -> ((TextField) desk.scene().lookup("#preferences-proxy-own")).setText("proxy.home:3128"));
             choose(desk, "language", 2);
             Ui.await("all is kept", () -> kept().language() == Preferences.Language.GERMAN);
-            assertEquals(new Preferences(Preferences.Look.DARK, Preferences.Language.GERMAN, Preferences.Movement.REDUCED, Optional.empty(),
-                    ProxyChoice.parse("proxy.home:3128").orElseThrow()), kept());
+            assertEquals(
+                    new Preferences(
+                            Preferences.Look.DARK,
+                            Preferences.Language.GERMAN,
+                            Preferences.Movement.REDUCED,
+                            Optional.empty(),
+                            ProxyChoice.parse("proxy.home:3128").orElseThrow()),
+                    kept());
             desk.keys.press(KeyCode.ESCAPE);
             assertEquals("welcome-new", desk.keys.focused());
         }
@@ -102,7 +111,10 @@ class PreferencesTest {
 
     @Test
     void preferencesThatCannotBeReadAreSaidAtOnce() {
-        Problem broken = Problem.blocking(ProblemCode.PREFERENCES_UNREADABLE, Map.of("path", "/home/robin/.config/hearth/preferences.yaml")).detail("2: theme: blue");
+        Problem broken = Problem.blocking(
+                        ProblemCode.PREFERENCES_UNREADABLE,
+                        Map.of("path", "/home/robin/.config/hearth/preferences.yaml"))
+                .detail("2: theme: blue");
         PreferencesStore store = new PreferencesStore() {
             @Override
             public Read read() {
@@ -120,7 +132,11 @@ class PreferencesTest {
             }
         };
         try (Desk desk = new Desk(new FakeWorkbench(), store)) {
-            assertTrue(Ui.get(() -> desk.scene().lookup("#preferences-dialog").lookupAll(".h-problem").size() == 1));
+            assertTrue(Ui.get(() -> desk.scene()
+                            .lookup("#preferences-dialog")
+                            .lookupAll(".h-problem")
+                            .size()
+                    == 1));
             desk.keys.tabTo("preferences-close");
         }
     }

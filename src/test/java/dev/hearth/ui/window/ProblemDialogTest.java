@@ -26,8 +26,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class ProblemDialogTest {
     private static Problem fault(String code) {
-        return Problem.blocking(ProblemCode.HEARTH_FAULT, Map.of("fault", code, "found", "IllegalStateException: the table is not there",
-                "path", "/home/robin/.local/state/hearth/faults/fault-" + code + ".txt"));
+        return Problem.blocking(
+                ProblemCode.HEARTH_FAULT,
+                Map.of(
+                        "fault",
+                        code,
+                        "found",
+                        "IllegalStateException: the table is not there",
+                        "path",
+                        "/home/robin/.local/state/hearth/faults/fault-" + code + ".txt"));
     }
 
     @Test
@@ -37,7 +44,8 @@ class ProblemDialogTest {
             Ui.run(() -> desk.window().told(fault("7QK2-M0ZD")));
             Ui.run(() -> desk.window().told(fault("0000-0000")));
             assertEquals("problem-go-on", desk.keys.focused());
-            assertEquals(List.of(), Ui.get(() -> Accessible.nameless(desk.scene().getRoot())));
+            assertEquals(
+                    List.of(), Ui.get(() -> Accessible.nameless(desk.scene().getRoot())));
             desk.picture("fault");
             desk.keys.tabTo("problem-folder").press(KeyCode.SPACE);
             assertEquals(List.of("/home/robin/.local/state/hearth/faults"), desk.desktop.browsed);
@@ -50,9 +58,16 @@ class ProblemDialogTest {
     @Test
     void whatIsNotSavedSaysWhyAndOnlyThen() {
         FakeWorkbench full = new FakeWorkbench();
-        full.storeProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/home/robin/.local/share/hearth/clusters/home/draft.yaml")).detail("No space left on device"));
+        full.storeProblem = Optional.of(Problem.blocking(
+                        ProblemCode.STORE_UNWRITABLE,
+                        Map.of("path", "/home/robin/.local/share/hearth/clusters/home/draft.yaml"))
+                .detail("No space left on device"));
         try (Desk desk = new Desk(full)) {
-            desk.keys.tabTo("welcome-new").press(KeyCode.SPACE).tabTo("network-subnet").retype("192.168.7.0/24");
+            desk.keys
+                    .tabTo("welcome-new")
+                    .press(KeyCode.SPACE)
+                    .tabTo("network-subnet")
+                    .retype("192.168.7.0/24");
             Ui.await("that it is not saved", () -> desk.scene().lookup("#unsaved") != null);
             // Tab scrolls to what it comes to, by the places that all had at the last layout.
             Screenshots.settle(desk.stage());
@@ -61,7 +76,9 @@ class ProblemDialogTest {
             desk.keys.tabTo("problem-go-on").press(KeyCode.SPACE);
             assertNull(Ui.get(() -> desk.scene().lookup("#problem-dialog")));
             closing(desk);
-            assertEquals("192.168.7.0/24", full.written.values().iterator().next().network().subnet());
+            assertEquals(
+                    "192.168.7.0/24",
+                    full.written.values().iterator().next().network().subnet());
             full.storeProblem = Optional.empty();
             Ui.run(() -> desk.window().session().save());
             assertNull(Ui.get(() -> desk.scene().lookup("#unsaved")));

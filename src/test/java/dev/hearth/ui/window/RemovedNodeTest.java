@@ -38,8 +38,10 @@ class RemovedNodeTest {
     private final WindowThread window = new WindowThread();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final Autosave autosave = new Autosave(bench.clusters(), draft, window, (wait, task) -> () -> {}, problem -> {});
-    private final PageContext context = new PageContext(bench, draft, Texts.in(Locale.ENGLISH), window, background, bench.clock());
+    private final Autosave autosave =
+            new Autosave(bench.clusters(), draft, window, (wait, task) -> () -> {}, problem -> {});
+    private final PageContext context =
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), window, background, bench.clock());
     private final ClusterViewModel cluster = new ClusterViewModel(context, (wait, task) -> () -> {}, () -> 0.5);
     private final AftercareViewModel aftercare = new AftercareViewModel(context, cluster);
     private final RunViewModel run = new RunViewModel(bench, draft, Texts.in(Locale.ENGLISH), bench.clock(), window);
@@ -47,27 +49,35 @@ class RemovedNodeTest {
 
     /** It stands, and its page is open. */
     private ClusterSpec stands() throws Exception {
-        ClusterDraft first = bench.firstDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"));
+        ClusterDraft first =
+                bench.firstDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"));
         ClusterDraft.Node fourth = new ClusterDraft.Node("node4", "192.168.5.14", "", "", "", ClusterDraft.Ssh.empty());
-        ClusterDraft plan = first.withNodes(Stream.concat(first.nodes().stream(), Stream.of(fourth)).toList());
+        ClusterDraft plan = first.withNodes(
+                Stream.concat(first.nodes().stream(), Stream.of(fourth)).toList());
         ClusterSpec spec = bench.check(plan).spec();
         for (NodeSpec node : spec.nodes()) {
             bench.hosts().pin(node.access(), bench.hosts().hostKey(node.access()));
         }
         bench.clusters().create(plan);
-        assertEquals(Event.Outcome.READY, bench.start(bench.prepare(spec), Event.Mode.APPLY, entry -> {}, line -> {}).await());
+        assertEquals(
+                Event.Outcome.READY,
+                bench.start(bench.prepare(spec), Event.Mode.APPLY, entry -> {}, line -> {})
+                        .await());
         aftercare.onStart(prepared -> {
             draft.preparedProperty().set(Optional.of(prepared));
             cluster.left();
             run.entered();
         });
-        run.onErrand((prepared, well) -> {
-            aftercare.ended();
-            ends.add(well);
-        }, way -> {});
+        run.onErrand(
+                (prepared, well) -> {
+                    aftercare.ended();
+                    ends.add(well);
+                },
+                way -> {});
         window.run(() -> autosave.open(plan, Optional.of(plan)));
         window.execute(cluster::entered);
-        window.await("it was looked at", () -> cluster.lookedAtProperty().getValue().isPresent());
+        window.await(
+                "it was looked at", () -> cluster.lookedAtProperty().getValue().isPresent());
         return spec;
     }
 
@@ -80,9 +90,13 @@ class RemovedNodeTest {
     }
 
     private void followed() throws Exception {
-        window.await("the window has the plan that is stored", () -> names(draft.get()).equals(List.of("node1", "node2", "node4")));
+        window.await(
+                "the window has the plan that is stored",
+                () -> names(draft.get()).equals(List.of("node1", "node2", "node4")));
         autosave.flush();
-        assertEquals(List.of("node1", "node2", "node4"), names(bench.clusters().load(draft.get().name())));
+        assertEquals(
+                List.of("node1", "node2", "node4"),
+                names(bench.clusters().load(draft.get().name())));
     }
 
     private static List<String> names(ClusterDraft some) {
@@ -97,8 +111,11 @@ class RemovedNodeTest {
             draft.preparedProperty().set(Optional.of(older));
             run.foresee(older);
         });
-        Prepared removal = bench.operations().remove(spec, spec.nodes().get(2), new Concessions(true, false), Optional.empty());
-        assertEquals(Event.Outcome.READY, bench.start(removal, Event.Mode.APPLY, entry -> {}, line -> {}).await());
+        Prepared removal =
+                bench.operations().remove(spec, spec.nodes().get(2), new Concessions(true, false), Optional.empty());
+        assertEquals(
+                Event.Outcome.READY,
+                bench.start(removal, Event.Mode.APPLY, entry -> {}, line -> {}).await());
         window.run(() -> {
             run.entered();
             assertFalse(run.atWork());

@@ -34,11 +34,14 @@ class RestingCaretTest {
         Button button = Ui.get(() -> new Button("Next"));
         Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new VBox(field, button), 300, 200));
         Ui.run(() -> {
-            RestingCaret.in(stage.getScene(), (wait, task) -> {
-                assertEquals(RestingCaret.BLINKS, wait);
-                waiting.add(task);
-                return () -> waiting.remove(task);
-            }, Runnable::run);
+            RestingCaret.in(
+                    stage.getScene(),
+                    (wait, task) -> {
+                        assertEquals(RestingCaret.BLINKS, wait);
+                        waiting.add(task);
+                        return () -> waiting.remove(task);
+                    },
+                    Runnable::run);
             button.requestFocus();
         });
         assertEquals(0, Ui.get(waiting::size), "a button has no caret");

@@ -26,14 +26,26 @@ class PaceMenuTest {
             PaceMenu paces = new PaceMenu(pace, Texts.in(Locale.ENGLISH));
             Menu menu = Ui.get(() -> paces.menu("pace"));
             MenuButton button = Ui.get(() -> paces.button("story-pace"));
-            assertEquals(List.of("pace-1", "pace-5", "pace-20"), menu.getItems().stream().map(MenuItem::getId).toList());
-            assertEquals(List.of("pace-5"), menu.getItems().stream().filter(item -> ((RadioMenuItem) item).isSelected()).map(MenuItem::getId).toList());
+            assertEquals(
+                    List.of("pace-1", "pace-5", "pace-20"),
+                    menu.getItems().stream().map(MenuItem::getId).toList());
+            assertEquals(
+                    List.of("pace-5"),
+                    menu.getItems().stream()
+                            .filter(item -> ((RadioMenuItem) item).isSelected())
+                            .map(MenuItem::getId)
+                            .toList());
             Ui.run(() -> menu.getItems().getLast().fire());
             assertEquals(20, pace.factor());
             assertEquals("Speed: 20 times as fast", button.getAccessibleText());
             Ui.run(() -> button.getItems().getFirst().fire());
             assertEquals("1×", Ui.get(button::getText));
-            assertEquals(List.of("pace-1"), menu.getItems().stream().filter(item -> ((RadioMenuItem) item).isSelected()).map(MenuItem::getId).toList());
+            assertEquals(
+                    List.of("pace-1"),
+                    menu.getItems().stream()
+                            .filter(item -> ((RadioMenuItem) item).isSelected())
+                            .map(MenuItem::getId)
+                            .toList());
         }
     }
 }

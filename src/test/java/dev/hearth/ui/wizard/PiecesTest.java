@@ -62,11 +62,17 @@ class PiecesTest {
     @Test
     void aPageIsDrawnAFewControlsAtATimeAndIsWholeAtTheEnd() {
         Ui.run(() -> {
-            List<Label> labels = Stream.generate(() -> new Label("some")).limit(4 * Pieces.AT_ONCE).toList();
-            last.getChildren().addAll(new VBox(labels.subList(0, 3).toArray(Node[]::new)), new VBox(labels.subList(3, labels.size()).toArray(Node[]::new)));
+            List<Label> labels = Stream.generate(() -> new Label("some"))
+                    .limit(4 * Pieces.AT_ONCE)
+                    .toList();
+            last.getChildren()
+                    .addAll(
+                            new VBox(labels.subList(0, 3).toArray(Node[]::new)),
+                            new VBox(labels.subList(3, labels.size()).toArray(Node[]::new)));
             List<Node> parts = List.copyOf(last.getChildren());
             Pieces pieces = begin();
-            assertFalse(column.getChildren().contains(first) || column.getChildren().contains(last));
+            assertFalse(
+                    column.getChildren().contains(first) || column.getChildren().contains(last));
             long undrawn = undrawn(labels);
             assertEquals(labels.size(), undrawn);
             while (pieces.next()) {

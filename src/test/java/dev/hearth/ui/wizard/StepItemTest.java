@@ -17,8 +17,16 @@ class StepItemTest {
     @Test
     void thePageThatIsShownHasItsNumberHoweverItStands() {
         StepItem item = Ui.get(() -> new StepItem(PageId.NODES, 2, Texts.in(Locale.ENGLISH)));
-        assertEquals(List.of(StepState.values()), Arrays.stream(StepState.values()).filter(state -> numbered(item, state, true)).toList());
-        assertEquals(List.of(StepState.EMPTY, StepState.LEFT_OUT), Arrays.stream(StepState.values()).filter(state -> numbered(item, state, false)).toList());
+        assertEquals(
+                List.of(StepState.values()),
+                Arrays.stream(StepState.values())
+                        .filter(state -> numbered(item, state, true))
+                        .toList());
+        assertEquals(
+                List.of(StepState.EMPTY, StepState.LEFT_OUT),
+                Arrays.stream(StepState.values())
+                        .filter(state -> numbered(item, state, false))
+                        .toList());
     }
 
     private static boolean numbered(StepItem item, StepState state, boolean current) {

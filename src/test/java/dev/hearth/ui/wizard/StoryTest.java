@@ -23,7 +23,8 @@ import javafx.beans.value.ObservableValue;
 import org.junit.jupiter.api.Test;
 
 class StoryTest {
-    private static final Problem TAKEN = Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", "192.168.5.200", "mac", "b8:27:eb:99:00:aa"));
+    private static final Problem TAKEN =
+            Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", "192.168.5.200", "mac", "b8:27:eb:99:00:aa"));
     private static final Problem OLD = Problem.blocking(ProblemCode.KIT_KEPT_NOWHERE, Map.of("found", "~/kit"));
     private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of(OLD));
     private final ObjectProperty<Boolean> free = new SimpleObjectProperty<>(true);
@@ -31,7 +32,8 @@ class StoryTest {
     private final Mishap slow = new Switch("slow-join");
     private final ObjectProperty<List<Problem>> later = new SimpleObjectProperty<>(List.of());
     private final DraftModel draft = new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty());
-    private final WizardViewModel wizard = new WizardViewModel(draft, List.of(new Page(PageId.NODES, problems, free), new Page(PageId.CLUSTER, later, free)));
+    private final WizardViewModel wizard = new WizardViewModel(
+            draft, List.of(new Page(PageId.NODES, problems, free), new Page(PageId.CLUSTER, later, free)));
     private final Story story = new Story(List.of(vip, slow), draft, wizard);
 
     private static class Switch implements Mishap {
@@ -58,7 +60,8 @@ class StoryTest {
         }
     }
 
-    private record Page(PageId id, ObservableValue<List<Problem>> problems, ObservableValue<Boolean> mayGoBack) implements PageLogic {}
+    private record Page(PageId id, ObservableValue<List<Problem>> problems, ObservableValue<Boolean> mayGoBack)
+            implements PageLogic {}
 
     private Chapter chapter() {
         return story.toldProperty().get().chapter();
@@ -115,7 +118,8 @@ class StoryTest {
         story.set(exact, true);
         problems.set(List.of(TAKEN));
         assertEquals(Chapter.CHOSEN, chapter(), "that is another one");
-        problems.set(List.of(TAKEN, Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED, Map.of("host", "git.example.com"))));
+        problems.set(
+                List.of(TAKEN, Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED, Map.of("host", "git.example.com"))));
         assertEquals(Chapter.NAMED, chapter());
     }
 

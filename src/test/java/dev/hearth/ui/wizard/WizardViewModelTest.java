@@ -41,7 +41,9 @@ class WizardViewModelTest {
 
     @Test
     void aPageHearsThatItIsLeftForANewBeginningToo() {
-        WizardViewModel wizard = new WizardViewModel(new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()), List.of(new Page(PageId.WELCOME), new Page(PageId.RUN)));
+        WizardViewModel wizard = new WizardViewModel(
+                new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()),
+                List.of(new Page(PageId.WELCOME), new Page(PageId.RUN)));
         wizard.lead(PageId.RUN);
         wizard.restart(PageId.WELCOME);
         assertEquals(List.of(PageId.WELCOME, PageId.RUN), left);
@@ -49,8 +51,13 @@ class WizardViewModelTest {
 
     @Test
     void aClusterThatStandsWasBuilt() {
-        WizardViewModel wizard = new WizardViewModel(new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()),
-                List.of(new Page(PageId.REVIEW), new Page(PageId.RUN), new Page(PageId.DONE), new Page(PageId.CLUSTER)));
+        WizardViewModel wizard = new WizardViewModel(
+                new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()),
+                List.of(
+                        new Page(PageId.REVIEW),
+                        new Page(PageId.RUN),
+                        new Page(PageId.DONE),
+                        new Page(PageId.CLUSTER)));
         wizard.reopen(List.of(PageId.REVIEW), PageId.REVIEW);
         assertEquals(StepState.EMPTY, wizard.stateOf(PageId.RUN).get());
         wizard.reopen(List.of(PageId.REVIEW, PageId.DONE), PageId.CLUSTER);

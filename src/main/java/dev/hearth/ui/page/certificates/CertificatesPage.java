@@ -40,7 +40,9 @@ public final class CertificatesPage implements Page {
         this.model = model;
         scope = new ChoiceRow(model.field("scope"), "scope", texts, "platform", "control-plane");
         Label what = Words.of("", "h-muted", "h-small");
-        what.textProperty().bind(model.platformProperty().map(all -> texts.get(all ? "scope.platform.what" : "scope.control-plane.what")));
+        what.textProperty()
+                .bind(model.platformProperty()
+                        .map(all -> texts.get(all ? "scope.platform.what" : "scope.control-plane.what")));
         Card whole = new Card(Icon.CLUSTER, texts.get("scope.title"), scope, what);
         whole.setSpacing(8);
         names = new NamesCard(model, texts);
@@ -85,7 +87,9 @@ public final class CertificatesPage implements Page {
     /** On what is chosen now. */
     @Override
     public void focusFirst() {
-        scope.lookupAll(".toggle-button").stream().filter(pill -> pill instanceof ToggleButton button && button.isSelected()).findFirst()
+        scope.lookupAll(".toggle-button").stream()
+                .filter(pill -> pill instanceof ToggleButton button && button.isSelected())
+                .findFirst()
                 .ifPresent(Node::requestFocus);
     }
 }

@@ -19,7 +19,9 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
-/** What is built at all, under which domain, and who signs its certificate. What is not chosen is kept as it was typed. */
+/**
+ * What is built at all, under which domain, and who signs its certificate. What is not chosen is kept as it was typed.
+ */
 public final class CertificatesViewModel implements PageLogic {
     static final String CREDENTIAL = "certificates.credential";
     private final PageContext context;
@@ -38,10 +40,16 @@ public final class CertificatesViewModel implements PageLogic {
         this.rehearsal = new RehearsalViewModel(context, credentials);
         this.services = new ServicesViewModel(model);
         this.fields = new PlatformLens(model).fields();
-        fields.put(CREDENTIAL, FieldModel.at(model, CREDENTIAL, draft -> credentials.typed(Provider.of(draft.platform().certificates())), (draft, text) -> {
-            credentials.type(Provider.of(draft.platform().certificates()), text);
-            return draft;
-        }));
+        fields.put(
+                CREDENTIAL,
+                FieldModel.at(
+                        model,
+                        CREDENTIAL,
+                        draft -> credentials.typed(Provider.of(draft.platform().certificates())),
+                        (draft, text) -> {
+                            credentials.type(Provider.of(draft.platform().certificates()), text);
+                            return draft;
+                        }));
         field(CREDENTIAL).onLeft(this::tell);
         field(CREDENTIAL).textProperty().addListener((all, was, is) -> {
             rehearsal.tell();
@@ -66,8 +74,12 @@ public final class CertificatesViewModel implements PageLogic {
 
     @Override
     public ObservableValue<String> summary() {
-        return model.draftProperty().map(draft -> !platform() ? context.texts().get("certificates.scope.summary")
-                : draft.platform().certificates().domain().isBlank() ? PlatformSpec.HOME : draft.platform().certificates().domain().strip());
+        return model.draftProperty()
+                .map(draft -> !platform()
+                        ? context.texts().get("certificates.scope.summary")
+                        : draft.platform().certificates().domain().isBlank()
+                                ? PlatformSpec.HOME
+                                : draft.platform().certificates().domain().strip());
     }
 
     @Override
@@ -151,9 +163,19 @@ public final class CertificatesViewModel implements PageLogic {
     }
 
     private List<Problem> missing() {
-        boolean lacks = platform() && provider.get() != Provider.PRIVATE_CA && credentials.find().isEmpty();
-        return lacks ? List.of(Problem.blocking(ProblemCode.DNS_CREDENTIAL_MISSING,
-                Map.of("provider", context.texts().get("input.certificates.provider." + provider.get().id()))).at(Field.of(CREDENTIAL))) : List.of();
+        boolean lacks = platform()
+                && provider.get() != Provider.PRIVATE_CA
+                && credentials.find().isEmpty();
+        return lacks
+                ? List.of(Problem.blocking(
+                                ProblemCode.DNS_CREDENTIAL_MISSING,
+                                Map.of(
+                                        "provider",
+                                        context.texts()
+                                                .get("input.certificates.provider."
+                                                        + provider.get().id())))
+                        .at(Field.of(CREDENTIAL)))
+                : List.of();
     }
 
     private void tell() {
@@ -161,7 +183,8 @@ public final class CertificatesViewModel implements PageLogic {
     }
 
     private void judge() {
-        List<Problem> found = new ArrayList<>(model.problems(path -> path.equals("scope") || path.startsWith("certificates.") || path.startsWith("services[")));
+        List<Problem> found = new ArrayList<>(model.problems(
+                path -> path.equals("scope") || path.startsWith("certificates.") || path.startsWith("services[")));
         found.addAll(missing());
         if (platform()) {
             found.addAll(rehearsal.problems());

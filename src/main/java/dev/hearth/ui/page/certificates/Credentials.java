@@ -8,7 +8,10 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** What was typed as the secret half, of each provider apart: none ever goes to another provider. Never a part of the draft. */
+/**
+ * What was typed as the secret half, of each provider apart: none ever goes to another provider. Never a part of the
+ * draft.
+ */
 final class Credentials {
     private final SecretStore store;
     private final Map<Provider, Secret> typed = new EnumMap<>(Provider.class);

@@ -34,10 +34,15 @@ final class GuideCard extends Column {
         this.texts = texts;
         page = new CopyText("provider-page", texts.get("certificates.page"), "", texts);
         permission = new CopyArea("provider-permission", texts.get("certificates.permission"), texts);
-        Button open = Buttons.of("provider-open", Icon.LINK, texts.get("certificates.open"), () -> desktop.browse(model.providerProperty().get().page()));
+        Button open = Buttons.of(
+                "provider-open",
+                Icon.LINK,
+                texts.get("certificates.open"),
+                () -> desktop.browse(model.providerProperty().get().page()));
         link = new HBox(8, page, open);
         HBox.setHgrow(page, Priority.ALWAYS);
-        ownCa = new Column(8,
+        ownCa = new Column(
+                8,
                 new Fact(Icon.OK, "h-done", texts.get("certificates.own.good")),
                 new Fact(Icon.WARNING, "h-warn", texts.get("certificates.own.trust")),
                 new Fact(Icon.INFO, "h-muted", texts.get("certificates.own.later")));

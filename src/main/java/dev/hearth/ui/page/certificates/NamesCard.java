@@ -28,16 +28,31 @@ final class NamesCard extends Column {
         this.texts = texts;
         card = new Card(Icon.CERTIFICATE, texts.get("certificates.title"));
         card.setSpacing(9);
-        card.getChildren().add(new ChoiceRow(model.field("certificates.provider"), "certificates.provider", texts,
-                Arrays.stream(Provider.values()).map(Provider::id).toArray(String[]::new)).above());
+        card.getChildren()
+                .add(new ChoiceRow(
+                                model.field("certificates.provider"),
+                                "certificates.provider",
+                                texts,
+                                Arrays.stream(Provider.values())
+                                        .map(Provider::id)
+                                        .toArray(String[]::new))
+                        .above());
         line("certificates.domain", provider -> true);
         line("certificates.email", provider -> provider != Provider.PRIVATE_CA);
         line("certificates.route53.access-key-id", provider -> provider == Provider.ROUTE53);
         line("certificates.rfc2136.server", provider -> provider == Provider.RFC2136);
         line("certificates.rfc2136.key-name", provider -> provider == Provider.RFC2136);
-        shownFor(new ChoiceRow(model.field("certificates.rfc2136.algorithm"), "certificates.rfc2136.algorithm", texts, "hmac-sha512", "hmac-sha256"),
+        shownFor(
+                new ChoiceRow(
+                        model.field("certificates.rfc2136.algorithm"),
+                        "certificates.rfc2136.algorithm",
+                        texts,
+                        "hmac-sha512",
+                        "hmac-sha256"),
                 provider -> provider == Provider.RFC2136);
-        add(TextRow.secret(model.field(CertificatesViewModel.CREDENTIAL), CertificatesViewModel.CREDENTIAL, texts), provider -> provider != Provider.PRIVATE_CA);
+        add(
+                TextRow.secret(model.field(CertificatesViewModel.CREDENTIAL), CertificatesViewModel.CREDENTIAL, texts),
+                provider -> provider != Provider.PRIVATE_CA);
         shownFor(new KeepTick("certificates", model.draft(), texts), provider -> provider != Provider.PRIVATE_CA);
         line("certificates.route53.zone", provider -> provider == Provider.ROUTE53);
         line("certificates.route53.region", provider -> provider == Provider.ROUTE53);
@@ -58,7 +73,8 @@ final class NamesCard extends Column {
         boolean prose = key.equals("certificates.email");
         TextRow row = new TextRow(model.field(key), key, texts, prose ? "h-name" : "h-mono").compact();
         if (key.equals("certificates.domain")) {
-            row.over(model.providerProperty().map(provider -> provider == Provider.PRIVATE_CA ? PlatformSpec.HOME : ""));
+            row.over(
+                    model.providerProperty().map(provider -> provider == Provider.PRIVATE_CA ? PlatformSpec.HOME : ""));
         }
         add(row, wanted);
     }

@@ -6,7 +6,10 @@ import dev.hearth.domain.platform.DnsProvider;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** The choices of who proves that a domain is the user's; where its credential is made, and the least that it must be allowed. */
+/**
+ * The choices of who proves that a domain is the user's; where its credential is made, and the least that it must be
+ * allowed.
+ */
 enum Provider {
     PRIVATE_CA("private-ca", ""),
     ROUTE53(DnsProvider.Route53.ID, DnsProvider.Route53.PAGE),
@@ -26,7 +29,10 @@ enum Provider {
 
     /** As the draft says, or a private CA for what cannot be read. */
     static Provider of(Certificates certificates) {
-        return Arrays.stream(values()).filter(some -> some.id.equals(certificates.provider().strip())).findFirst().orElse(PRIVATE_CA);
+        return Arrays.stream(values())
+                .filter(some -> some.id.equals(certificates.provider().strip()))
+                .findFirst()
+                .orElse(PRIVATE_CA);
     }
 
     String id() {
@@ -38,20 +44,25 @@ enum Provider {
         return page;
     }
 
-    /** What to paste at the provider so that the credential may do what is needed and nothing else; empty when there is nothing to paste. */
+    /**
+     * What to paste at the provider so that the credential may do what is needed and nothing else; empty when there is
+     * nothing to paste.
+     */
     String permission(Certificates certificates) {
         return switch (this) {
             case PRIVATE_CA -> "";
             case ROUTE53 -> policy(certificates.route53().zone().strip());
-            case CLOUDFLARE -> "Zone / Zone / Read\nZone / DNS / Edit\nZone Resources: Include / Specific zone / " + or(certificates.domain(), "your zone");
+            case CLOUDFLARE ->
+                "Zone / Zone / Read\nZone / DNS / Edit\nZone Resources: Include / Specific zone / "
+                        + or(certificates.domain(), "your zone");
             case DIGITAL_OCEAN -> "domain:create\ndomain:read\ndomain:update\ndomain:delete";
             case RFC2136 -> "update-policy {\n    grant " + keyName(certificates) + " zonesub TXT;\n};";
         };
     }
 
     /**
-     * Exactly what is called here and by cert-manager's solver (cert-manager.io/docs/configuration/acme/dns01/route53), TXT records alone.
-     * With the zone's id nothing is looked for by name.
+     * Exactly what is called here and by cert-manager's solver (cert-manager.io/docs/configuration/acme/dns01/route53),
+     * TXT records alone. With the zone's id nothing is looked for by name.
      */
     private static String policy(String zone) {
         boolean known = ZONE.matcher(zone).matches();

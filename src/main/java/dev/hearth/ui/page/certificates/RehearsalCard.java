@@ -64,13 +64,17 @@ final class RehearsalCard extends Column {
 
     /** How long ago it was, now. */
     void tick() {
-        age.setText(told.getValue().at().map(at -> texts.get("rehearsal.age", Map.of("age", Age.of(at, clock.instant(), texts)))).orElse(""));
+        age.setText(told.getValue()
+                .at()
+                .map(at -> texts.get("rehearsal.age", Map.of("age", Age.of(at, clock.instant(), texts))))
+                .orElse(""));
     }
 
     /** What it does is true at once. */
     private void button(State state) {
         boolean running = state.phase() == Phase.RUNNING;
-        run.setText(texts.get(running ? "rehearsal.stop" : state.phase() == Phase.NOT_RUN ? "rehearsal.run" : "rehearsal.again"));
+        run.setText(texts.get(
+                running ? "rehearsal.stop" : state.phase() == Phase.NOT_RUN ? "rehearsal.run" : "rehearsal.again"));
         run.setGraphic((running ? Icon.CANCELLED : state.phase() == Phase.NOT_RUN ? Icon.RUN : Icon.RETRY).picture());
     }
 
@@ -80,27 +84,51 @@ final class RehearsalCard extends Column {
         result.getChildren().clear();
         switch (state.phase()) {
             case NOT_RUN -> say(Icon.NOT_CHECKED, "h-muted", texts.get("rehearsal.not-run"));
-            case RUNNING -> say(Icon.RUNNING, "h-running", texts.get(state.sights().isEmpty() ? "rehearsal.asking" : "rehearsal.running",
-                    Map.of("seconds", String.valueOf(state.after().toSeconds()))));
-            case SEEN -> say(model.current() ? Icon.OK : Icon.STALE, model.current() ? "h-done" : "h-warn",
-                    texts.get(model.current() ? "rehearsal.seen" : "rehearsal.stale"));
-            case FAILED -> say(model.current() ? Icon.ERROR : Icon.STALE, model.current() ? "h-failed" : "h-warn",
-                    texts.get(model.current() ? "rehearsal.failed" : "rehearsal.stale"));
+            case RUNNING ->
+                say(
+                        Icon.RUNNING,
+                        "h-running",
+                        texts.get(
+                                state.sights().isEmpty() ? "rehearsal.asking" : "rehearsal.running",
+                                Map.of("seconds", String.valueOf(state.after().toSeconds()))));
+            case SEEN ->
+                say(
+                        model.current() ? Icon.OK : Icon.STALE,
+                        model.current() ? "h-done" : "h-warn",
+                        texts.get(model.current() ? "rehearsal.seen" : "rehearsal.stale"));
+            case FAILED ->
+                say(
+                        model.current() ? Icon.ERROR : Icon.STALE,
+                        model.current() ? "h-failed" : "h-warn",
+                        texts.get(model.current() ? "rehearsal.failed" : "rehearsal.stale"));
         }
         state.sights().forEach(sight -> result.getChildren().add(row(sight, running)));
         state.rehearsed().ifPresent(this::facts);
         state.problem().ifPresent(problem -> result.getChildren().add(new ProblemRow(problem, texts)));
-        state.problem().filter(problem -> !problem.detail().isBlank())
-                .ifPresent(problem -> result.getChildren().add(Words.of(problem.detail(), "h-mono", "h-small", "h-muted")));
+        state.problem()
+                .filter(problem -> !problem.detail().isBlank())
+                .ifPresent(problem ->
+                        result.getChildren().add(Words.of(problem.detail(), "h-mono", "h-small", "h-muted")));
         tick();
     }
 
     private void facts(Rehearsed rehearsed) {
-        result.getChildren().add(Words.of(texts.get("rehearsal.zone", Map.of("zone", rehearsed.zone().name())), "h-small", "h-muted"));
+        result.getChildren()
+                .add(Words.of(
+                        texts.get(
+                                "rehearsal.zone",
+                                Map.of("zone", rehearsed.zone().name())),
+                        "h-small",
+                        "h-muted"));
         if (rehearsed.leftovers() > 0) {
-            result.getChildren().add(Words.of(texts.get("rehearsal.leftovers", Map.of("count", String.valueOf(rehearsed.leftovers()))), "h-small", "h-muted"));
+            result.getChildren()
+                    .add(Words.of(
+                            texts.get("rehearsal.leftovers", Map.of("count", String.valueOf(rehearsed.leftovers()))),
+                            "h-small",
+                            "h-muted"));
         }
-        Optional.ofNullable(rehearsed.split()).ifPresent(problem -> result.getChildren().add(new ProblemRow(problem, texts)));
+        Optional.ofNullable(rehearsed.split())
+                .ifPresent(problem -> result.getChildren().add(new ProblemRow(problem, texts)));
     }
 
     private void say(Icon icon, String style, String text) {
@@ -109,12 +137,19 @@ final class RehearsalCard extends Column {
 
     private Node row(Sight sight, boolean running) {
         Duration after = sight.after();
-        String word = after != null ? texts.get("rehearsal.after", Map.of("seconds", String.format(Locale.ROOT, "%.1f", after.toMillis() / 1000.0)))
+        String word = after != null
+                ? texts.get(
+                        "rehearsal.after",
+                        Map.of("seconds", String.format(Locale.ROOT, "%.1f", after.toMillis() / 1000.0)))
                 : texts.get(running ? "rehearsal.pending" : "rehearsal.unseen");
         String style = after != null ? "h-done" : running ? "h-waiting" : "h-failed";
-        HBox row = new HBox(10, (after != null ? Icon.OK : running ? Icon.PENDING : Icon.ERROR).picture(style),
-                Words.line(sight.server().name(), "h-mono", "h-small"), Words.line(sight.server().address().toString(), "h-mono", "h-small", "h-muted"),
-                Words.gap(), Words.line(word, "h-small", style));
+        HBox row = new HBox(
+                10,
+                (after != null ? Icon.OK : running ? Icon.PENDING : Icon.ERROR).picture(style),
+                Words.line(sight.server().name(), "h-mono", "h-small"),
+                Words.line(sight.server().address().toString(), "h-mono", "h-small", "h-muted"),
+                Words.gap(),
+                Words.line(word, "h-small", style));
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
     }

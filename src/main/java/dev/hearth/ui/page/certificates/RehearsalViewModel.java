@@ -44,9 +44,20 @@ public final class RehearsalViewModel {
     public Optional<Rehearsal> wanted() {
         ClusterDraft.Platform platform = context.draft().get().platform();
         // What is wrong on other pages does not matter here.
-        ClusterDraft alone = context.draft().get().withPlatform(ClusterDraft.Platform.empty().withCertificates(platform.certificates()));
-        return ClusterDrafts.platform(alone).flatMap(spec -> credentials.find().flatMap(secret -> acme(spec).map(acme ->
-                new Rehearsal(acme.provider(), secret, spec.domain(), acme.servers().authority().orElse(null), LIMIT, EVERY))));
+        ClusterDraft alone = context.draft()
+                .get()
+                .withPlatform(ClusterDraft.Platform.empty().withCertificates(platform.certificates()));
+        return ClusterDrafts.platform(alone)
+                .flatMap(spec -> credentials
+                        .find()
+                        .flatMap(secret -> acme(spec)
+                                .map(acme -> new Rehearsal(
+                                        acme.provider(),
+                                        secret,
+                                        spec.domain(),
+                                        acme.servers().authority().orElse(null),
+                                        LIMIT,
+                                        EVERY))));
     }
 
     private static Optional<CertificateSource.Acme> acme(PlatformSpec spec) {
@@ -56,7 +67,9 @@ public final class RehearsalViewModel {
     /** Whether the last result is about what is entered now. */
     public boolean current() {
         Phase phase = state.get().phase();
-        return (phase == Phase.SEEN || phase == Phase.FAILED) && state.get().of().isPresent() && state.get().of().equals(wanted());
+        return (phase == Phase.SEEN || phase == Phase.FAILED)
+                && state.get().of().isPresent()
+                && state.get().of().equals(wanted());
     }
 
     /** Rehearses what is entered; nothing happens while that is not complete. */
@@ -67,7 +80,14 @@ public final class RehearsalViewModel {
         wanted().ifPresent(rehearsal -> {
             Work work = new Work(context.background(), context.ui());
             running = Optional.of(work);
-            state.set(new State(Phase.RUNNING, Optional.of(rehearsal), List.of(), Duration.ZERO, Optional.empty(), Optional.empty(), Optional.empty()));
+            state.set(new State(
+                    Phase.RUNNING,
+                    Optional.of(rehearsal),
+                    List.of(),
+                    Duration.ZERO,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty()));
             work.run(() -> rehearse(rehearsal, work));
         });
     }
@@ -76,13 +96,32 @@ public final class RehearsalViewModel {
         try {
             Rehearsed rehearsed = context.bench().rehearsals().rehearse(rehearsal, (sights, after) -> {
                 List<Sight> seen = List.copyOf(sights);
-                work.tell(() -> state.set(new State(Phase.RUNNING, Optional.of(rehearsal), seen, after, Optional.empty(), Optional.empty(), Optional.empty())));
+                work.tell(() -> state.set(new State(
+                        Phase.RUNNING,
+                        Optional.of(rehearsal),
+                        seen,
+                        after,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty())));
             });
-            work.tell(() -> end(new State(Phase.SEEN, Optional.of(rehearsal), rehearsed.sights(), Duration.ZERO, Optional.of(rehearsed), Optional.empty(),
+            work.tell(() -> end(new State(
+                    Phase.SEEN,
+                    Optional.of(rehearsal),
+                    rehearsed.sights(),
+                    Duration.ZERO,
+                    Optional.of(rehearsed),
+                    Optional.empty(),
                     Optional.of(context.clock().instant()))));
         } catch (ProblemException e) {
-            work.tell(() -> end(new State(Phase.FAILED, Optional.of(rehearsal), state.get().sights(), state.get().after(), Optional.empty(),
-                    Optional.of(e.problem()), Optional.of(context.clock().instant()))));
+            work.tell(() -> end(new State(
+                    Phase.FAILED,
+                    Optional.of(rehearsal),
+                    state.get().sights(),
+                    state.get().after(),
+                    Optional.empty(),
+                    Optional.of(e.problem()),
+                    Optional.of(context.clock().instant()))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -108,13 +147,20 @@ public final class RehearsalViewModel {
         state.set(State.none());
     }
 
-    /** What keeps the user here: a failure that another try would not mend by itself, while what is entered is the same. */
+    /**
+     * What keeps the user here: a failure that another try would not mend by itself, while what is entered is the same.
+     */
     List<Problem> problems() {
-        return current() ? state.get().problem().map(problem -> List.of(placed(problem))).orElse(List.of()) : List.of();
+        return current()
+                ? state.get().problem().map(problem -> List.of(placed(problem))).orElse(List.of())
+                : List.of();
     }
 
     private Problem placed(Problem problem) {
-        return problem.ofTrial().at(Field.of(RehearsalFields.of(problem.code(), Provider.of(context.draft().get().platform().certificates()))));
+        return problem.ofTrial()
+                .at(Field.of(RehearsalFields.of(
+                        problem.code(),
+                        Provider.of(context.draft().get().platform().certificates()))));
     }
 
     void tell() {
@@ -136,14 +182,27 @@ public final class RehearsalViewModel {
      * @param after how long the record has been there, while it runs
      * @param at when it ended
      */
-    public record State(Phase phase, Optional<Rehearsal> of, List<Sight> sights, Duration after, Optional<Rehearsed> rehearsed, Optional<Problem> problem,
+    public record State(
+            Phase phase,
+            Optional<Rehearsal> of,
+            List<Sight> sights,
+            Duration after,
+            Optional<Rehearsed> rehearsed,
+            Optional<Problem> problem,
             Optional<Instant> at) {
         public State {
             sights = List.copyOf(sights);
         }
 
         static State none() {
-            return new State(Phase.NOT_RUN, Optional.empty(), List.of(), Duration.ZERO, Optional.empty(), Optional.empty(), Optional.empty());
+            return new State(
+                    Phase.NOT_RUN,
+                    Optional.empty(),
+                    List.of(),
+                    Duration.ZERO,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
         }
     }
 }

@@ -40,7 +40,12 @@ final class ServicesCard extends Column {
         this.model = model;
         this.texts = texts;
         add = Buttons.of("add-service", Icon.ADD, texts.get("services.add"), this::add);
-        Card card = new Card(Icon.NODE, texts.get("services.title"), Words.of(texts.get("services.text"), "h-muted", "h-small"), table).withTools(add);
+        Card card = new Card(
+                        Icon.NODE,
+                        texts.get("services.title"),
+                        Words.of(texts.get("services.text"), "h-muted", "h-small"),
+                        table)
+                .withTools(add);
         card.setSpacing(8);
         getChildren().add(card);
         model.count().subscribe(this::show);
@@ -93,7 +98,14 @@ final class ServicesCard extends Column {
         tls.setMinWidth(USE_PREF_SIZE);
         schemes = schemes.and(row.scheme().textProperty().subscribe(scheme -> tls.setSelected(scheme.equals("https"))));
         tls.setOnAction(event -> row.scheme().textProperty().set(tls.isSelected() ? "https" : "http"));
-        Button remove = Buttons.says(Buttons.of("remove-service-" + index, Icon.REMOVE, "", () -> remove(index), Styles.FLAT, Styles.BUTTON_ICON),
+        Button remove = Buttons.says(
+                Buttons.of(
+                        "remove-service-" + index,
+                        Icon.REMOVE,
+                        "",
+                        () -> remove(index),
+                        Styles.FLAT,
+                        Styles.BUTTON_ICON),
                 texts.get("help.remove-service"));
         remove.setAccessibleText(texts.get("services.remove", Map.of("number", String.valueOf(index + 1))));
         HBox all = new HBox(8, name, address, port, tls, remove);

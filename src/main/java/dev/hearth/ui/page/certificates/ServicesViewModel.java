@@ -35,10 +35,26 @@ public final class ServicesViewModel {
         while (rows.size() <= index) {
             int place = rows.size();
             rows.add(new Row(
-                    field(place, "name", Service::name, (s, text) -> new Service(text, s.address(), s.port(), s.scheme())),
-                    field(place, "address", Service::address, (s, text) -> new Service(s.name(), text, s.port(), s.scheme())),
-                    field(place, "port", Service::port, (s, text) -> new Service(s.name(), s.address(), text, s.scheme())),
-                    field(place, "scheme", Service::scheme, (s, text) -> new Service(s.name(), s.address(), s.port(), text))));
+                    field(
+                            place,
+                            "name",
+                            Service::name,
+                            (s, text) -> new Service(text, s.address(), s.port(), s.scheme())),
+                    field(
+                            place,
+                            "address",
+                            Service::address,
+                            (s, text) -> new Service(s.name(), text, s.port(), s.scheme())),
+                    field(
+                            place,
+                            "port",
+                            Service::port,
+                            (s, text) -> new Service(s.name(), s.address(), text, s.scheme())),
+                    field(
+                            place,
+                            "scheme",
+                            Service::scheme,
+                            (s, text) -> new Service(s.name(), s.address(), s.port(), text))));
         }
         return rows.get(index);
     }
@@ -62,9 +78,14 @@ public final class ServicesViewModel {
         rows.forEach(row -> row.fields().forEach(FieldModel::show));
     }
 
-    private FieldModel field(int index, String key, Function<Service, String> get, BiFunction<Service, String, Service> set) {
-        return FieldModel.at(model, "services[" + index + "]." + key,
-                draft -> index < draft.platform().services().size() ? get.apply(draft.platform().services().get(index)) : "",
+    private FieldModel field(
+            int index, String key, Function<Service, String> get, BiFunction<Service, String, Service> set) {
+        return FieldModel.at(
+                model,
+                "services[" + index + "]." + key,
+                draft -> index < draft.platform().services().size()
+                        ? get.apply(draft.platform().services().get(index))
+                        : "",
                 (draft, text) -> {
                     List<Service> services = new ArrayList<>(draft.platform().services());
                     if (index < services.size()) {
@@ -75,6 +96,7 @@ public final class ServicesViewModel {
     }
 
     private void edit(UnaryOperator<List<Service>> change) {
-        model.edit(draft -> draft.withPlatform(draft.platform().withServices(change.apply(new ArrayList<>(draft.platform().services())))));
+        model.edit(draft -> draft.withPlatform(draft.platform()
+                .withServices(change.apply(new ArrayList<>(draft.platform().services())))));
     }
 }

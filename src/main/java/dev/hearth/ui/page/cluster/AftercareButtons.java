@@ -13,8 +13,10 @@ import javafx.scene.layout.FlowPane;
 
 /** What can be done to the cluster; each asks back first. What is done once in a while is in a menu. */
 final class AftercareButtons extends FlowPane {
-    private static final List<Errand> OFTEN = List.of(Errand.REPAIR, Errand.UPGRADE, Errand.GROWTH, Errand.REMOVAL, Errand.SNAPSHOT);
-    private static final List<Errand> RARE = List.of(Errand.DRILL, Errand.KIT_CHECK, Errand.SEALING_KEY, Errand.UNINSTALL);
+    private static final List<Errand> OFTEN =
+            List.of(Errand.REPAIR, Errand.UPGRADE, Errand.GROWTH, Errand.REMOVAL, Errand.SNAPSHOT);
+    private static final List<Errand> RARE =
+            List.of(Errand.DRILL, Errand.KIT_CHECK, Errand.SEALING_KEY, Errand.UNINSTALL);
 
     private final AftercareViewModel model;
 
@@ -23,9 +25,18 @@ final class AftercareButtons extends FlowPane {
         this.model = model;
         ObservableValue<Boolean> without = model.cluster().specProperty().map(spec -> spec.isEmpty());
         for (Errand errand : OFTEN) {
-            Button button = Buttons.of("cluster-" + errand.id(), AftercareDialog.icon(errand), word(errand), () -> model.ask(errand), "small");
+            Button button = Buttons.of(
+                    "cluster-" + errand.id(),
+                    AftercareDialog.icon(errand),
+                    word(errand),
+                    () -> model.ask(errand),
+                    "small");
             Buttons.says(button, model.texts().get("help.cluster-" + errand.id()));
-            button.disableProperty().bind(errand == Errand.REPAIR ? model.cluster().dryProperty().map(dry -> dry.count() == 0) : without);
+            button.disableProperty()
+                    .bind(
+                            errand == Errand.REPAIR
+                                    ? model.cluster().dryProperty().map(dry -> dry.count() == 0)
+                                    : without);
             if (errand == Errand.UPGRADE) {
                 button.visibleProperty().bind(model.patchProperty().map(patch -> patch.isPresent()));
                 button.managedProperty().bind(button.visibleProperty());

@@ -43,8 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is done to a cluster that stands: asked back first, refused before anything is changed where that can be known, and then run like
- * everything else. Used on the window's thread alone.
+ * What is done to a cluster that stands: asked back first, refused before anything is changed where that can be known,
+ * and then run like everything else. Used on the window's thread alone.
  */
 public final class AftercareViewModel {
     private static final Logger LOG = LoggerFactory.getLogger(AftercareViewModel.class);
@@ -100,11 +100,16 @@ public final class AftercareViewModel {
         typed.set("");
         passphrase.set("");
         fewer.set(false);
-        question.set(context.draft().spec().map(spec -> new Question(errand, context.draft().get(), spec)));
-        kit.set(spec().flatMap(spec -> Optional.ofNullable(spec.platform())).map(platform -> platform.recovery().file()).orElse(""));
+        question.set(context.draft()
+                .spec()
+                .map(spec -> new Question(errand, context.draft().get(), spec)));
+        kit.set(spec().flatMap(spec -> Optional.ofNullable(spec.platform()))
+                .map(platform -> platform.recovery().file())
+                .orElse(""));
         judge();
         if (errand == Errand.SNAPSHOT && objections.get().isEmpty()) {
-            spec().ifPresent(spec -> snapshots.ask(() -> context.bench().operations().snapshots(spec)));
+            spec().ifPresent(spec ->
+                    snapshots.ask(() -> context.bench().operations().snapshots(spec)));
         }
     }
 
@@ -152,7 +157,8 @@ public final class AftercareViewModel {
         String name = chosen.get();
         Concessions accepts = new Concessions(fewer.get(), losing.get());
         return switch (asked.errand()) {
-            case REMOVAL -> () -> context.bench().operations().remove(spec, planned(spec, name), accepts, Optional.empty());
+            case REMOVAL ->
+                () -> context.bench().operations().remove(spec, planned(spec, name), accepts, Optional.empty());
             case UNINSTALL -> () -> context.bench().operations().uninstall(spec);
             case DRILL -> () -> context.bench().operations().drill(spec);
             case KIT_CHECK -> checking(spec, Path.of(kit.get().strip()), passphrase.get());
@@ -165,7 +171,10 @@ public final class AftercareViewModel {
         };
     }
 
-    /** What was typed may be wrong, or open an old copy alone: the passphrase that the next kit is written with stays as it is. */
+    /**
+     * What was typed may be wrong, or open an old copy alone: the passphrase that the next kit is written with stays as
+     * it is.
+     */
     private Making checking(ClusterSpec spec, Path file, String typed) {
         if (typed.isEmpty()) {
             return () -> context.bench().operations().checkKit(spec, file, SecretRef.recoveryPassphrase());
@@ -178,15 +187,21 @@ public final class AftercareViewModel {
     private void lookForVolumes() {
         losing.set(false);
         volumes.forget();
-        question.get().filter(asked -> asked.errand() == Errand.REMOVAL && !chosen.get().isEmpty() && Objections.removal(asked.spec(), chosen.get())
-                .isEmpty()).ifPresent(asked -> {
-            NodeSpec leaving = planned(asked.spec(), chosen.get());
-            volumes.ask(() -> context.bench().operations().volumes(asked.spec(), leaving));
-        });
+        question.get()
+                .filter(asked -> asked.errand() == Errand.REMOVAL
+                        && !chosen.get().isEmpty()
+                        && Objections.removal(asked.spec(), chosen.get()).isEmpty())
+                .ifPresent(asked -> {
+                    NodeSpec leaving = planned(asked.spec(), chosen.get());
+                    volumes.ask(() -> context.bench().operations().volumes(asked.spec(), leaving));
+                });
     }
 
     private static NodeSpec planned(ClusterSpec spec, String name) {
-        return spec.nodes().stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+        return spec.nodes().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private void begin(Prepared prepared) {
@@ -210,27 +225,43 @@ public final class AftercareViewModel {
         List<Problem> against = question.get().map(this::against).orElse(List.of());
         Inquiry.State<Prepared> prepared = preparing.stateProperty().getValue();
         // What kept it from being prepared a moment ago may be mended: it can be tried again.
-        objections.set(Stream.concat(prepared.problem().stream(), against.stream()).toList());
-        ready.set(!prepared.asking() && against.isEmpty() && question.get().filter(this::complete).isPresent());
+        objections.set(
+                Stream.concat(prepared.problem().stream(), against.stream()).toList());
+        ready.set(!prepared.asking()
+                && against.isEmpty()
+                && question.get().filter(this::complete).isPresent());
     }
 
     private List<Problem> against(Question asked) {
         ClusterSpec spec = asked.spec();
         List<Problem> found = new ArrayList<>();
-        // Without them nobody gets into the nodes; the page says where they are entered. One that is wrong may be lost for good.
-        cluster.outlookProperty().getValue().ifPresent(seen -> seen.asked().forEach((step, problem) -> {
-            if (step.node() != null && found.isEmpty() && Withheld.secret(problem)) {
-                found.add(problem);
-            }
-        }));
+        // Without them nobody gets into the nodes; the page says where they are entered. One that is wrong may be lost
+        // for good.
+        cluster.outlookProperty()
+                .getValue()
+                .ifPresent(seen -> seen.asked().forEach((step, problem) -> {
+                    if (step.node() != null && found.isEmpty() && Withheld.secret(problem)) {
+                        found.add(problem);
+                    }
+                }));
         switch (asked.errand()) {
             case DRILL -> Objections.drill(spec).ifPresent(found::add);
-            case SEALING_KEY -> Objections.sealingKey(spec).or(() -> unopened(spec)).ifPresent(found::add);
+            case SEALING_KEY ->
+                Objections.sealingKey(spec).or(() -> unopened(spec)).ifPresent(found::add);
             case UNINSTALL, RESTORE, UPGRADE -> Objections.wholeCluster(spec).ifPresent(found::add);
             case REMOVAL -> {
                 if (!chosen.get().isEmpty()) {
-                    Objections.removal(spec, chosen.get()).ifPresentOrElse(found::add, () -> found.addAll(
-                            context.bench().check(asked.draft().without(chosen.get())).problems().stream().filter(Problem::blocks).toList()));
+                    Objections.removal(spec, chosen.get())
+                            .ifPresentOrElse(
+                                    found::add,
+                                    () -> found.addAll(
+                                            context
+                                                    .bench()
+                                                    .check(asked.draft().without(chosen.get()))
+                                                    .problems()
+                                                    .stream()
+                                                    .filter(Problem::blocks)
+                                                    .toList()));
                 }
             }
             default -> {}
@@ -241,9 +272,21 @@ public final class AftercareViewModel {
     /** The new key is written into the kit: a run would come to that only after all else. */
     private Optional<Problem> unopened(ClusterSpec spec) {
         SecretRef ref = SecretRef.recoveryPassphrase();
-        return context.bench().secrets().find(ref).filter(given -> !given.isEmpty()).isPresent() ? Optional.empty()
-                : Optional.of(Problem.blocking(ProblemCode.KIT_PASSPHRASE_MISSING,
-                        Map.of("path", Objects.requireNonNull(spec.platform()).recovery().file(), "name", ref.name())));
+        return context.bench()
+                        .secrets()
+                        .find(ref)
+                        .filter(given -> !given.isEmpty())
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of(Problem.blocking(
+                        ProblemCode.KIT_PASSPHRASE_MISSING,
+                        Map.of(
+                                "path",
+                                Objects.requireNonNull(spec.platform())
+                                        .recovery()
+                                        .file(),
+                                "name",
+                                ref.name())));
     }
 
     private boolean complete(Question asked) {
@@ -251,10 +294,15 @@ public final class AftercareViewModel {
         return switch (asked.errand()) {
             case REPAIR -> cluster.dryProperty().getValue().count() > 0;
             case KIT_CHECK -> !kit.get().isBlank();
-            case REMOVAL -> !chosen.get().isEmpty() && Objections.unconfirmed(typed.get(), chosen.get()).isEmpty() && (fewer.get() || !weakens())
-                    && (losing.get() || nothingLost());
+            case REMOVAL ->
+                !chosen.get().isEmpty()
+                        && Objections.unconfirmed(typed.get(), chosen.get()).isEmpty()
+                        && (fewer.get() || !weakens())
+                        && (losing.get() || nothingLost());
             case UNINSTALL -> Objections.unconfirmed(typed.get(), spec.name()).isEmpty();
-            case RESTORE -> snapshot().isPresent() && Objections.unconfirmed(typed.get(), spec.name()).isEmpty();
+            case RESTORE ->
+                snapshot().isPresent()
+                        && Objections.unconfirmed(typed.get(), spec.name()).isEmpty();
             case UPGRADE -> patchProperty().getValue().isPresent();
             case DRILL, SEALING_KEY, BUILD, GROWTH, SNAPSHOT -> true;
         };
@@ -262,17 +310,28 @@ public final class AftercareViewModel {
 
     /** What the servers can bear now and without the chosen node; empty while that is no server. */
     Optional<Shrinking> shrinking() {
-        return spec().flatMap(spec -> spec.servers().size() < 2 ? Optional.empty() : spec.servers().stream()
-                .filter(server -> server.name().equals(chosen.get())).findFirst()
-                .map(server -> new Shrinking(spec.quorum(), spec.without(server).quorum())));
+        return spec().flatMap(spec -> spec.servers().size() < 2
+                ? Optional.empty()
+                : spec.servers().stream()
+                        .filter(server -> server.name().equals(chosen.get()))
+                        .findFirst()
+                        .map(server -> new Shrinking(
+                                spec.quorum(), spec.without(server).quorum())));
     }
 
     /** Whether fewer servers may fail when the chosen one is gone. One that is away already counts for nothing. */
     boolean weakens() {
-        return shrinking().filter(quorum -> quorum.after().tolerated() < quorum.before().tolerated()).isPresent() && !away();
+        return shrinking()
+                        .filter(quorum ->
+                                quorum.after().tolerated() < quorum.before().tolerated())
+                        .isPresent()
+                && !away();
     }
 
-    /** As far as anybody knows: where the cluster could not be asked, the removal asks again and is refused when there is something. */
+    /**
+     * As far as anybody knows: where the cluster could not be asked, the removal asks again and is refused when there
+     * is something.
+     */
     private boolean nothingLost() {
         Inquiry.State<List<LocalVolume>> found = volumes.stateProperty().getValue();
         return !found.asking() && found.answer().orElse(List.of()).isEmpty();
@@ -283,7 +342,9 @@ public final class AftercareViewModel {
     }
 
     private Stream<Member> absent() {
-        return cluster.liveProperty().getValue().stream().flatMap(live -> live.members().stream()).filter(member -> member.role() == Role.SERVER && !member.complete());
+        return cluster.liveProperty().getValue().stream()
+                .flatMap(live -> live.members().stream())
+                .filter(member -> member.role() == Role.SERVER && !member.complete());
     }
 
     /**
@@ -292,13 +353,19 @@ public final class AftercareViewModel {
      * @param left name of one that is none of them any more; empty for none
      */
     long spare(Quorum quorum, String left) {
-        return Math.max(0, quorum.tolerated() - absent().filter(member -> !member.name().equals(left)).count());
+        return Math.max(
+                0,
+                quorum.tolerated()
+                        - absent().filter(member -> !member.name().equals(left)).count());
     }
 
     /** Whether the cluster says that the chosen node does not run. */
     boolean dead() {
-        return cluster.liveProperty().getValue().stream().flatMap(live -> live.members().stream())
-                .anyMatch(member -> member.name().equals(chosen.get()) && member.seen() && !member.ready().equals("True"));
+        return cluster.liveProperty().getValue().stream()
+                .flatMap(live -> live.members().stream())
+                .anyMatch(member -> member.name().equals(chosen.get())
+                        && member.seen()
+                        && !member.ready().equals("True"));
     }
 
     /** @param after when the node has left */
@@ -315,7 +382,10 @@ public final class AftercareViewModel {
 
     /** The snapshot to go back to. */
     Optional<Snapshot> snapshot() {
-        return snapshots.stateProperty().getValue().answer().stream().flatMap(found -> found.all().stream()).filter(each -> each.name().equals(chosen.get())).findFirst();
+        return snapshots.stateProperty().getValue().answer().stream()
+                .flatMap(found -> found.all().stream())
+                .filter(each -> each.name().equals(chosen.get()))
+                .findFirst();
     }
 
     /** The upgrade that there is. */

@@ -33,6 +33,9 @@ record Asked(PageId page, Field field, List<String> nodes) {
                 nodes.add(info.node());
             }
         });
-        return pages.entrySet().stream().map(each -> new Asked(each.getKey(), Objects.requireNonNull(fields.get(each.getKey())), each.getValue())).toList();
+        return pages.entrySet().stream()
+                .map(each ->
+                        new Asked(each.getKey(), Objects.requireNonNull(fields.get(each.getKey())), each.getValue()))
+                .toList();
     }
 }

@@ -78,8 +78,14 @@ final class ClusterHeader extends Column {
 
     /** Once a second: the age grows without anything else that happens. */
     void tick() {
-        age.setText(looks.getValue() ? texts.get("cluster.looking") : model.lookedAtProperty().getValue()
-                .map(at -> texts.get("cluster.looked", Map.of("age", Age.exact(at, model.now(), texts)))).orElse(""));
+        age.setText(
+                looks.getValue()
+                        ? texts.get("cluster.looking")
+                        : model.lookedAtProperty()
+                                .getValue()
+                                .map(at ->
+                                        texts.get("cluster.looked", Map.of("age", Age.exact(at, model.now(), texts))))
+                                .orElse(""));
     }
 
     private void tell() {
@@ -89,21 +95,40 @@ final class ClusterHeader extends Column {
         String name = spec.map(ClusterSpec::name).orElse("");
         boolean planned = outlook.filter(Outlook::asPlanned).isPresent();
         boolean partly = !model.askedProperty().getValue().isEmpty();
-        String title = texts.get("cluster.headline", Map.of("name", name, "state", found.isEmpty() ? texts.get("cluster.state.unknown")
-                : planned && partly && found.get().level(true) == Health.Level.HEALTHY ? texts.get("cluster.state.partly")
-                        : HealthText.level(found.get(), planned, texts)));
-        // Every step that was looked at tells the same again, and a picture is styled anew each time. Each level has words of its own.
+        String title = texts.get(
+                "cluster.headline",
+                Map.of(
+                        "name",
+                        name,
+                        "state",
+                        found.isEmpty()
+                                ? texts.get("cluster.state.unknown")
+                                : planned && partly && found.get().level(true) == Health.Level.HEALTHY
+                                        ? texts.get("cluster.state.partly")
+                                        : HealthText.level(found.get(), planned, texts)));
+        // Every step that was looked at tells the same again, and a picture is styled anew each time. Each level has
+        // words of its own.
         if (!title.equals(headline.getText())) {
             headline.setText(title);
-            headline.setGraphic(found.isEmpty() ? Icon.LOOKING.picture("h-running") : HealthMark.of(found.get().level(planned)));
+            headline.setGraphic(
+                    found.isEmpty()
+                            ? Icon.LOOKING.picture("h-running")
+                            : HealthMark.of(found.get().level(planned)));
         }
         List<String> lines = new ArrayList<>();
         spec.ifPresent(some -> found.ifPresent(health -> lines.addAll(HealthText.of(health, some, texts))));
         outlook.flatMap(Patch::of).ifPresent(patch -> lines.add(texts.get("cluster.newer")));
-        outlook.flatMap(Outlook::otherImages).ifPresent(files -> lines.add(texts.get("git.other-images", Map.of("files", files))));
+        outlook.flatMap(Outlook::otherImages)
+                .ifPresent(files -> lines.add(texts.get("git.other-images", Map.of("files", files))));
         health.setText(String.join(" ", lines));
         show(health, !lines.isEmpty());
-        refusal.getChildren().setAll(outlook.isPresent() ? List.of() : model.problems().getValue().stream().map(problem -> new ProblemRow(problem, texts)).toList());
+        refusal.getChildren()
+                .setAll(
+                        outlook.isPresent()
+                                ? List.of()
+                                : model.problems().getValue().stream()
+                                        .map(problem -> new ProblemRow(problem, texts))
+                                        .toList());
         show(refusal, !refusal.getChildren().isEmpty());
         tick();
     }
@@ -115,11 +140,18 @@ final class ClusterHeader extends Column {
     }
 
     private Node row(Asked wanted) {
-        Label text = Words.of(texts.get("cluster.asked." + wanted.page().id(), Map.of("nodes", String.join(", ", wanted.nodes()))), "h-small");
+        Label text = Words.of(
+                texts.get("cluster.asked." + wanted.page().id(), Map.of("nodes", String.join(", ", wanted.nodes()))),
+                "h-small");
         HBox.setHgrow(text, Priority.ALWAYS);
-        Button button = Buttons.of("cluster-asked-" + wanted.page().id(), Icon.KEY,
-                texts.get("cluster.asked.go", Map.of("page", texts.get("page." + wanted.page().id() + ".title"))),
-                () -> go.accept(wanted.page(), wanted.field()), "small");
+        Button button = Buttons.of(
+                "cluster-asked-" + wanted.page().id(),
+                Icon.KEY,
+                texts.get(
+                        "cluster.asked.go",
+                        Map.of("page", texts.get("page." + wanted.page().id() + ".title"))),
+                () -> go.accept(wanted.page(), wanted.field()),
+                "small");
         button.setMinWidth(Region.USE_PREF_SIZE);
         return row(Icon.INFO.picture("h-running"), text, button);
     }
@@ -133,10 +165,20 @@ final class ClusterHeader extends Column {
     /** Machines that show another key than before are told nothing, and so nothing is seen of them. */
     private Node another(NewKeys keys) {
         Label text = Words.of("", "h-small");
-        text.textProperty().bind(model.problems().map(found -> texts.get("cluster.new-key", Map.of("hosts",
-                found.stream().filter(NewKeys::changed).map(problem -> problem.args().getOrDefault("host", "")).distinct().collect(Collectors.joining(", "))))));
+        text.textProperty()
+                .bind(model.problems()
+                        .map(found -> texts.get(
+                                "cluster.new-key",
+                                Map.of(
+                                        "hosts",
+                                        found.stream()
+                                                .filter(NewKeys::changed)
+                                                .map(problem -> problem.args().getOrDefault("host", ""))
+                                                .distinct()
+                                                .collect(Collectors.joining(", "))))));
         HBox.setHgrow(text, Priority.ALWAYS);
-        Button button = keys.button("cluster-new-key", model.problems(), model.specProperty()::getValue, model::lookAnew, "small");
+        Button button = keys.button(
+                "cluster-new-key", model.problems(), model.specProperty()::getValue, model::lookAnew, "small");
         HBox row = row(Icon.WARNING.picture("h-warn"), text, button);
         row.visibleProperty().bind(button.visibleProperty());
         row.managedProperty().bind(button.visibleProperty());

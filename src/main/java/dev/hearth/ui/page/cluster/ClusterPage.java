@@ -41,8 +41,12 @@ import javafx.stage.Stage;
 
 /** How the cluster is, above; the graph of its plan as it stands now; its members and the chosen step below. */
 public final class ClusterPage implements Page {
-    /** What three nodes need below the graph, in pixels; and the share of the height that the graph has at least and at most. */
+    /**
+     * What three nodes need below the graph, in pixels; and the share of the height that the graph has at least and at
+     * most.
+     */
     private static final double NODES = 182;
+
     private static final double LEAST = 0.45;
     private static final double MOST = 0.66;
 
@@ -60,7 +64,13 @@ public final class ClusterPage implements Page {
      * @param growth asks for a node more
      * @param go leads to a field of another page
      */
-    public ClusterPage(AftercareViewModel aftercare, CopiesViewModel copies, NewKeys keys, Supplier<Dialog> growth, Desktop desktop, BiConsumer<PageId, Field> go) {
+    public ClusterPage(
+            AftercareViewModel aftercare,
+            CopiesViewModel copies,
+            NewKeys keys,
+            Supplier<Dialog> growth,
+            Desktop desktop,
+            BiConsumer<PageId, Field> go) {
         this.model = aftercare.cluster();
         this.texts = model.texts();
         this.header = new ClusterHeader(aftercare, keys, go);
@@ -73,7 +83,10 @@ public final class ClusterPage implements Page {
         members.setId("cluster-members-scroll");
         members.setFitToWidth(true);
         members.getStyleClass().add("edge-to-edge");
-        SteadySplit below = new SteadySplit(Orientation.HORIZONTAL, new double[] {0.5}, members,
+        SteadySplit below = new SteadySplit(
+                Orientation.HORIZONTAL,
+                new double[] {0.5},
+                members,
                 card(new DetailPane(model.detailProperty(), model.words(), List::of)));
         SteadySplit all = new SteadySplit(Orientation.VERTICAL, new double[] {MOST}, card(graphPlace), below);
         all.heightProperty().subscribe(height -> all.share(Math.clamp(1 - NODES / height.doubleValue(), LEAST, MOST)));
@@ -82,14 +95,20 @@ public final class ClusterPage implements Page {
         model.outlookProperty().subscribe(this::show);
         model.selectedProperty().subscribe(ordinal -> graph.ifPresent(picture -> picture.follow(ordinal.intValue())));
         Ticker.whileShown(root, Duration.ofSeconds(1), header::tick);
-        aftercare.questionProperty()
-                .subscribe(question -> question.map(asked -> asked.errand() == Errand.GROWTH ? growth.get()
-                : AftercareDialog.of(asked.errand(), aftercare, keys, desktop, asked.spec()))
-                .ifPresentOrElse(view::show, view::hide));
+        aftercare
+                .questionProperty()
+                .subscribe(question -> question.map(asked -> asked.errand() == Errand.GROWTH
+                                ? growth.get()
+                                : AftercareDialog.of(asked.errand(), aftercare, keys, desktop, asked.spec()))
+                        .ifPresentOrElse(view::show, view::hide));
         HostKeyDialog.in(view, keys.questionProperty(), texts);
-        root.sceneProperty().flatMap(Scene::windowProperty)
-                .flatMap(window -> window instanceof Stage stage ? stage.iconifiedProperty() : window.showingProperty().map(showing -> !showing))
-                .orElse(false).subscribe(model::hide);
+        root.sceneProperty()
+                .flatMap(Scene::windowProperty)
+                .flatMap(window -> window instanceof Stage stage
+                        ? stage.iconifiedProperty()
+                        : window.showingProperty().map(showing -> !showing))
+                .orElse(false)
+                .subscribe(model::hide);
     }
 
     private static Region card(Region content) {
@@ -105,10 +124,18 @@ public final class ClusterPage implements Page {
             none.getStyleClass().add("h-muted");
             graphPlace.getChildren().setAll(none);
         } else {
-            if (graph.isEmpty() || shown.filter(before -> before.prepared().equals(outlook.get().prepared())).isEmpty()) {
-                GraphView picture = new GraphView(GraphModel.of(outlook.get().prepared().plan()), outlook.get().prepared().plan(), model.words(), new LaneLayout());
+            if (graph.isEmpty()
+                    || shown.filter(before ->
+                                    before.prepared().equals(outlook.get().prepared()))
+                            .isEmpty()) {
+                GraphView picture = new GraphView(
+                        GraphModel.of(outlook.get().prepared().plan()),
+                        outlook.get().prepared().plan(),
+                        model.words(),
+                        new LaneLayout());
                 picture.setOnPick(model::select);
-                picture.setEvidence(step -> shown.map(seen -> seen.step(step).evidence()).orElse(""));
+                picture.setEvidence(
+                        step -> shown.map(seen -> seen.step(step).evidence()).orElse(""));
                 graphPlace.getChildren().setAll(picture);
                 graph = Optional.of(picture);
             }
@@ -120,7 +147,12 @@ public final class ClusterPage implements Page {
     private void paint(GraphView picture, Outlook outlook) {
         for (int ordinal = 0; ordinal < outlook.size(); ordinal++) {
             StepState state = outlook.step(ordinal);
-            picture.show(ordinal, state.status(), state.hindrance().map(problem -> ProblemText.of(problem, texts).title()).orElse(""));
+            picture.show(
+                    ordinal,
+                    state.status(),
+                    state.hindrance()
+                            .map(problem -> ProblemText.of(problem, texts).title())
+                            .orElse(""));
         }
     }
 

@@ -38,8 +38,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A cluster that stands, looked at again and again while its page is seen, and followed by the API in between. One mechanism: a dry
- * run of the plan. Used on the window's thread alone.
+ * A cluster that stands, looked at again and again while its page is seen, and followed by the API in between. One
+ * mechanism: a dry run of the plan. Used on the window's thread alone.
  */
 public final class ClusterViewModel implements PageLogic, Looking.Watcher {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViewModel.class);
@@ -174,7 +174,10 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
         judge();
     }
 
-    /** Looks at once; a look that goes on already is that look. While a question is open it waits: it would speak for whoever answers that. */
+    /**
+     * Looks at once; a look that goes on already is that look. While a question is open it waits: it would speak for
+     * whoever answers that.
+     */
     void look() {
         if (questioned) {
             rounds.next();
@@ -205,11 +208,13 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
         if (spec.isPresent() && entered && !hidden && !looking.goesOn()) {
             rounds.stop();
             Optional<Prepared> plan = outlook.get().map(Outlook::prepared).filter(known -> !outdated);
-            looking.begin(() -> {
-                context.bench().hosts().attended(attended);
-                var _ = context.draft().follow();
-                return plan.isPresent() ? plan.get() : context.bench().prepare(spec.get());
-            }, this);
+            looking.begin(
+                    () -> {
+                        context.bench().hosts().attended(attended);
+                        var _ = context.draft().follow();
+                        return plan.isPresent() ? plan.get() : context.bench().prepare(spec.get());
+                    },
+                    this);
             judge();
         }
     }
@@ -229,7 +234,11 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
     public void planned(Prepared prepared) {
         noPlan = Optional.empty();
         dryNow = Dry.begin();
-        outlook.set(Optional.of(outlook.get().filter(seen -> !outdated).map(Outlook::again).orElseGet(() -> Outlook.of(prepared)).with(live.liveProperty().getValue())));
+        outlook.set(Optional.of(outlook.get()
+                .filter(seen -> !outdated)
+                .map(Outlook::again)
+                .orElseGet(() -> Outlook.of(prepared))
+                .with(live.liveProperty().getValue())));
         outdated = false;
         judge();
     }
@@ -273,7 +282,8 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
 
     /** What was looked at is not older than what the API says now. */
     private void weigh() {
-        health.set(looked.map(found -> live.liveProperty().getValue().map(now -> now.over(found)).orElse(found)));
+        health.set(looked.map(found ->
+                live.liveProperty().getValue().map(now -> now.over(found)).orElse(found)));
     }
 
     private void askHealth() {
@@ -301,8 +311,11 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
     private void remember(String name) {
         boolean planned = outlook.get().filter(Outlook::asPlanned).isPresent();
         // Before a look has ended nobody knows what is as planned.
-        health.get().filter(found -> lookedAt.get().isPresent()).map(found -> LastLook.of(context.clock().instant(), found, planned))
-                .ifPresent(look -> context.background().execute(() -> context.bench().clusters().looked(name, look)));
+        health.get()
+                .filter(found -> lookedAt.get().isPresent())
+                .map(found -> LastLook.of(context.clock().instant(), found, planned))
+                .ifPresent(look -> context.background()
+                        .execute(() -> context.bench().clusters().looked(name, look)));
     }
 
     private static List<Member> unseen(ClusterSpec spec) {
@@ -333,9 +346,16 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
         int ordinal = selected.get();
         StepState state = seen.step(ordinal);
         StepDetail said = new StepDetails(seen.prepared().plan(), words, Optional.empty())
-                .of(state, ordinal, context.clock().instant(), step -> seen.step(step).evidence());
-        return seen.wanting(ordinal).filter(problem -> state.problem().isEmpty()).map(problem -> ProblemText.of(problem, words.texts()))
-                .map(text -> said.first(new StepDetail.Fact("asked", text.found() + " " + text.fix(), false))).orElse(said);
+                .of(
+                        state,
+                        ordinal,
+                        context.clock().instant(),
+                        step -> seen.step(step).evidence());
+        return seen.wanting(ordinal)
+                .filter(problem -> state.problem().isEmpty())
+                .map(problem -> ProblemText.of(problem, words.texts()))
+                .map(text -> said.first(new StepDetail.Fact("asked", text.found() + " " + text.fix(), false)))
+                .orElse(said);
     }
 
     Texts texts() {

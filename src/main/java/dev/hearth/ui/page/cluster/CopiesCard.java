@@ -37,8 +37,13 @@ final class CopiesCard extends Column {
     }
 
     private void show(CopiesViewModel.State state) {
-        getChildren().setAll(state.offers().stream().map(offer -> row(offer, state.busy())).toList());
-        state.pushed().ifPresent(commit -> getChildren().add(Words.of(texts.get("cli.copies.pushed", Map.of("commit", commit)), "h-small", "h-done")));
+        getChildren()
+                .setAll(state.offers().stream()
+                        .map(offer -> row(offer, state.busy()))
+                        .toList());
+        state.pushed()
+                .ifPresent(commit -> getChildren()
+                        .add(Words.of(texts.get("cli.copies.pushed", Map.of("commit", commit)), "h-small", "h-done")));
         state.problem().ifPresent(problem -> getChildren().add(new ProblemRow(problem, texts)));
         setVisible(!getChildren().isEmpty());
     }
@@ -47,27 +52,56 @@ final class CopiesCard extends Column {
         String id = "copies-" + offer.what().id();
         VBox text = new Column(2, Words.of(texts.get("copies." + offer.what().id())));
         offer.lines().stream().limit(LINES).forEach(line -> {
-            Label change = Words.line(texts.get("copies.line",
-                    Map.of("path", line.path(), "line", String.valueOf(line.number()), "before", line.before().strip(), "after",
-                    line.after().strip())),
-                    "h-mono", "h-small", "h-muted");
+            Label change = Words.line(
+                    texts.get(
+                            "copies.line",
+                            Map.of(
+                                    "path",
+                                    line.path(),
+                                    "line",
+                                    String.valueOf(line.number()),
+                                    "before",
+                                    line.before().strip(),
+                                    "after",
+                                    line.after().strip())),
+                    "h-mono",
+                    "h-small",
+                    "h-muted");
             change.setMinWidth(0);
             text.getChildren().add(change);
         });
         if (offer.lines().size() > LINES) {
-            text.getChildren().add(Words.line(texts.get("copies.more", Map.of("count", String.valueOf(offer.lines().size() - LINES))), "h-small", "h-muted"));
+            text.getChildren()
+                    .add(Words.line(
+                            texts.get(
+                                    "copies.more",
+                                    Map.of("count", String.valueOf(offer.lines().size() - LINES))),
+                            "h-small",
+                            "h-muted"));
         }
         text.setAlignment(Pos.CENTER_LEFT);
         HBox.setHgrow(text, Priority.ALWAYS);
         boolean planned = offer.what() == MoreCopies.What.ARGOCD;
-        Button push = Buttons.of(id + "-push", planned ? Icon.LIST : Icon.GIT, texts.get(planned ? "copies.plan" : "copies.push"), () -> model.push(offer), "small");
-        Button decline = Buttons.of(id + "-decline", Icon.CANCELLED, texts.get("copies.decline"), () -> model.decline(offer), "small", Styles.FLAT);
+        Button push = Buttons.of(
+                id + "-push",
+                planned ? Icon.LIST : Icon.GIT,
+                texts.get(planned ? "copies.plan" : "copies.push"),
+                () -> model.push(offer),
+                "small");
+        Button decline = Buttons.of(
+                id + "-decline",
+                Icon.CANCELLED,
+                texts.get("copies.decline"),
+                () -> model.decline(offer),
+                "small",
+                Styles.FLAT);
         Buttons.says(push, texts.get(planned ? "help.copies-plan" : "help.copies-push"));
         Buttons.says(decline, texts.get("help.copies-decline"));
         for (Button button : new Button[] {push, decline}) {
             button.setMinWidth(Region.USE_PREF_SIZE);
             button.setDisable(busy);
-            button.setAccessibleText(button.getText() + ": " + texts.get("copies." + offer.what().id()));
+            button.setAccessibleText(
+                    button.getText() + ": " + texts.get("copies." + offer.what().id()));
         }
         HBox row = new HBox(10, Icon.INFO.picture("h-running"), text, push, decline);
         row.setAlignment(Pos.CENTER_LEFT);

@@ -15,8 +15,9 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Prepared commits that three nodes make sense of: looked for once, after the first look at a cluster, pushed or declined by the user. A
- * repository that does not answer is told of by the steps that need it. Used on the window's thread alone.
+ * Prepared commits that three nodes make sense of: looked for once, after the first look at a cluster, pushed or
+ * declined by the user. A repository that does not answer is told of by the steps that need it. Used on the window's
+ * thread alone.
  */
 public final class CopiesViewModel {
     private static final State NOTHING = new State(List.of(), false, Optional.empty(), Optional.empty());
@@ -47,8 +48,11 @@ public final class CopiesViewModel {
             if (at.isPresent() && !spec.equals(of)) {
                 of = spec;
                 state.set(NOTHING);
-                spec.filter(some -> some.nodes().size() >= MoreCopies.NODES).ifPresent(some ->
-                        run(some, () -> new State(offers(some), false, Optional.empty(), Optional.empty()), problem -> NOTHING));
+                spec.filter(some -> some.nodes().size() >= MoreCopies.NODES)
+                        .ifPresent(some -> run(
+                                some,
+                                () -> new State(offers(some), false, Optional.empty(), Optional.empty()),
+                                problem -> NOTHING));
             }
         });
     }
@@ -71,7 +75,8 @@ public final class CopiesViewModel {
         if (copies.what() == MoreCopies.What.ARGOCD) {
             if (!state.get().busy()) {
                 state.set(new State(without(copies), false, Optional.empty(), Optional.empty()));
-                context.draft().edit(draft -> draft.withPlatform(draft.platform().withHighAvailability("yes")));
+                context.draft()
+                        .edit(draft -> draft.withPlatform(draft.platform().withHighAvailability("yes")));
                 planned.run();
             }
             return;
@@ -100,18 +105,24 @@ public final class CopiesViewModel {
         ClusterSpec spec = of.get();
         List<MoreCopies> left = without(copies);
         state.set(new State(before.offers(), true, Optional.empty(), Optional.empty()));
-        run(spec, () -> new State(left, false, answer.given(spec), Optional.empty()),
+        run(
+                spec,
+                () -> new State(left, false, answer.given(spec), Optional.empty()),
                 problem -> new State(before.offers(), false, Optional.empty(), Optional.of(problem)));
     }
 
     private List<MoreCopies> offers(ClusterSpec spec) throws ProblemException, InterruptedException {
         List<MoreCopies> all = context.bench().operations().copies(spec);
         boolean grown = Grown.is(context.bench().past(spec.name()));
-        return all.stream().filter(copies -> grown || copies.what() != MoreCopies.What.ARGOCD).toList();
+        return all.stream()
+                .filter(copies -> grown || copies.what() != MoreCopies.What.ARGOCD)
+                .toList();
     }
 
     private List<MoreCopies> without(MoreCopies answered) {
-        return state.get().offers().stream().filter(each -> !each.equals(answered)).toList();
+        return state.get().offers().stream()
+                .filter(each -> !each.equals(answered))
+                .toList();
     }
 
     private void run(ClusterSpec spec, Task task, Function<Problem, State> failed) {

@@ -15,7 +15,12 @@ final class Grown {
 
     /** @param entries what was kept of its runs */
     static boolean is(List<Entry> entries) {
-        return entries.stream().anyMatch(entry -> entry.event() instanceof Event.RunStarted run && run.steps().containsAll(BUILDING)
-                && run.steps().stream().filter(step -> step.value().endsWith("/connect")).count() < MoreCopies.NODES);
+        return entries.stream()
+                .anyMatch(entry -> entry.event() instanceof Event.RunStarted run
+                        && run.steps().containsAll(BUILDING)
+                        && run.steps().stream()
+                                        .filter(step -> step.value().endsWith("/connect"))
+                                        .count()
+                                < MoreCopies.NODES);
     }
 }

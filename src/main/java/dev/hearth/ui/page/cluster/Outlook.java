@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How each step of a plan stands, by the last look and by what the API has told since. A step keeps what the look before found until
- * it was looked at again; what a look could not see because a secret was not given is no failure.
+ * How each step of a plan stands, by the last look and by what the API has told since. A step keeps what the look
+ * before found until it was looked at again; what a look could not see because a secret was not given is no failure.
  */
 final class Outlook {
     /** The last parts of the ids of steps that end when the API calls a node Ready. */
@@ -41,6 +41,7 @@ final class Outlook {
     private final Optional<RunState> settled;
     /** The look that goes on, or the last one. */
     private final RunState now;
+
     private final Optional<Live> live;
     /** By ordinal, and each once: pages ask for all of them whenever a step was looked at. */
     private final List<StepState> states;
@@ -56,7 +57,9 @@ final class Outlook {
         for (int ordinal = 0; ordinal < unseen.length; ordinal++) {
             unseen[ordinal] = unseen(ordinal, wanting, unseen);
         }
-        states = IntStream.range(0, unseen.length).mapToObj(ordinal -> state(ordinal, unseen[ordinal])).toList();
+        states = IntStream.range(0, unseen.length)
+                .mapToObj(ordinal -> state(ordinal, unseen[ordinal]))
+                .toList();
     }
 
     static Outlook of(Prepared prepared) {
@@ -73,7 +76,9 @@ final class Outlook {
         for (Entry entry : entries) {
             after = after.on(entry);
         }
-        boolean whole = after.outcome().filter(outcome -> outcome != Event.Outcome.CANCELLED).isPresent();
+        boolean whole = after.outcome()
+                .filter(outcome -> outcome != Event.Outcome.CANCELLED)
+                .isPresent();
         return new Outlook(prepared, whole ? Optional.of(after) : settled, after, live);
     }
 
@@ -106,7 +111,9 @@ final class Outlook {
         }
         Optional<Problem> silence = live.get().silence();
         if (silence.isPresent()) {
-            return API.contains(info.id().value()) && !looked.status().running() ? told(StepStatus.FAILED, "", silence.get()) : looked;
+            return API.contains(info.id().value()) && !looked.status().running()
+                    ? told(StepStatus.FAILED, "", silence.get())
+                    : looked;
         }
         if (API.contains(info.id().value()) && looked.status() == StepStatus.WAITING) {
             // The API is followed through that address.
@@ -117,25 +124,37 @@ final class Outlook {
 
     private StepState looked(int ordinal) {
         StepState fresh = now.step(ordinal);
-        return fresh.status().terminal() ? fresh : settled.map(before -> before.step(ordinal)).orElse(fresh);
+        return fresh.status().terminal()
+                ? fresh
+                : settled.map(before -> before.step(ordinal)).orElse(fresh);
     }
 
     /**
-     * Without a secret nobody can say how it is: that is neither well nor bad. Nor is what was skipped for a problem that is gone, until its turn
-     * comes.
+     * Without a secret nobody can say how it is: that is neither well nor bad. Nor is what was skipped for a problem
+     * that is gone, until its turn comes.
      */
     private boolean unseen(int ordinal, boolean wanting, boolean[] unseen) {
         StepState state = looked(ordinal);
         return state.problem().filter(Withheld::secret).isPresent()
-                || state.skippedBy().flatMap(prepared.plan()::ordinal).filter(by -> unseen[by] || looked(by).problem().isEmpty()).isPresent()
+                || state.skippedBy()
+                        .flatMap(prepared.plan()::ordinal)
+                        .filter(by -> unseen[by] || looked(by).problem().isEmpty())
+                        .isPresent()
                 || (!state.work().knownAfter().isEmpty() && wanting)
                 || (state.status() == StepStatus.FAILED && sawNothing(ordinal, unseen));
     }
 
     /** Whether it failed for want of all that steps before it were to see. */
     private boolean sawNothing(int ordinal, boolean[] unseen) {
-        List<Edge> edges = prepared.plan().info(ordinal).edges().stream().filter(edge -> edge.strength() != Edge.Strength.GUIDANCE).toList();
-        return !edges.isEmpty() && edges.stream().allMatch(edge -> prepared.plan().ordinal(edge.on()).filter(before -> unseen[before]).isPresent());
+        List<Edge> edges = prepared.plan().info(ordinal).edges().stream()
+                .filter(edge -> edge.strength() != Edge.Strength.GUIDANCE)
+                .toList();
+        return !edges.isEmpty()
+                && edges.stream()
+                        .allMatch(edge -> prepared.plan()
+                                .ordinal(edge.on())
+                                .filter(before -> unseen[before])
+                                .isPresent());
     }
 
     private Optional<StepState> state(dev.hearth.engine.plan.StepId id) {
@@ -144,51 +163,85 @@ final class Outlook {
 
     private Optional<Member> member(StepInfo info) {
         String id = info.id().value();
-        return !MEMBERSHIP.contains(id.substring(id.lastIndexOf('/') + 1)) ? Optional.empty()
-                : live.stream().flatMap(told -> told.members().stream()).filter(member -> member.name().equals(info.node())).findFirst();
+        return !MEMBERSHIP.contains(id.substring(id.lastIndexOf('/') + 1))
+                ? Optional.empty()
+                : live.stream()
+                        .flatMap(told -> told.members().stream())
+                        .filter(member -> member.name().equals(info.node()))
+                        .findFirst();
     }
 
-    /** What is to be done, or failed, is the look's to say; whether a node is there is the API's, which tells it at once. */
+    /**
+     * What is to be done, or failed, is the look's to say; whether a node is there is the API's, which tells it at
+     * once.
+     */
     private static StepState by(Member member, StepState looked) {
         if (member.complete()) {
             return looked.status() == StepStatus.WAITING ? told(StepStatus.SATISFIED, member.evidence(), null) : looked;
         }
         return looked.status().ready() || looked.status() == StepStatus.WAITING
-                ? told(StepStatus.FAILED, "", Problem.blocking(ProblemCode.NODE_AWAY, Map.of("node", member.name(), "found", member.evidence()))) : looked;
+                ? told(
+                        StepStatus.FAILED,
+                        "",
+                        Problem.blocking(
+                                ProblemCode.NODE_AWAY, Map.of("node", member.name(), "found", member.evidence())))
+                : looked;
     }
 
     private static StepState told(StepStatus status, String evidence, @Nullable Problem problem) {
-        return new StepState(status, new Work(0, "", List.of(), false, ""), new Progress(0, ""), new Poll(0, "", "", Duration.ZERO), evidence,
-                problem, null, null, null, 0);
+        return new StepState(
+                status,
+                new Work(0, "", List.of(), false, ""),
+                new Progress(0, ""),
+                new Poll(0, "", "", Duration.ZERO),
+                evidence,
+                problem,
+                null,
+                null,
+                null,
+                0);
     }
 
     /** What was not given, or not rightly, and would let the look see more, each at a step that asked for it. */
     Map<StepInfo, Problem> asked() {
         Map<StepInfo, Problem> asked = new java.util.LinkedHashMap<>();
-        IntStream.range(0, size()).forEach(ordinal -> looked(ordinal).problem().filter(Withheld::answered)
-                .ifPresent(problem -> asked.put(prepared.plan().info(ordinal), problem)));
+        IntStream.range(0, size())
+                .forEach(ordinal -> looked(ordinal)
+                        .problem()
+                        .filter(Withheld::answered)
+                        .ifPresent(problem -> asked.put(prepared.plan().info(ordinal), problem)));
         return asked;
     }
 
     /** Why the step could not be looked at, when it is for want of a secret. */
     Optional<Problem> wanting(int ordinal) {
         StepState looked = looked(ordinal);
-        return looked.problem().or(() -> looked.skippedBy().flatMap(this::state).flatMap(StepState::problem)).filter(Withheld::secret);
+        return looked.problem()
+                .or(() -> looked.skippedBy().flatMap(this::state).flatMap(StepState::problem))
+                .filter(Withheld::secret);
     }
 
     /** What is wrong, each once. */
     List<Problem> problems() {
-        return states.stream().flatMap(state -> state.problem().stream()).distinct().toList();
+        return states.stream()
+                .flatMap(state -> state.problem().stream())
+                .distinct()
+                .toList();
     }
 
     /** Files in Git that are their owner's, and not as new as planned. */
     Optional<String> otherImages() {
-        return states.stream().flatMap(state -> GitRecord.otherImages(state.evidence()).stream()).findFirst();
+        return states.stream()
+                .flatMap(state -> GitRecord.otherImages(state.evidence()).stream())
+                .findFirst();
     }
 
     /** The first step that failed; -1 when none did. */
     int foremost() {
-        return IntStream.range(0, size()).filter(ordinal -> step(ordinal).status() == StepStatus.FAILED).findFirst().orElse(-1);
+        return IntStream.range(0, size())
+                .filter(ordinal -> step(ordinal).status() == StepStatus.FAILED)
+                .findFirst()
+                .orElse(-1);
     }
 
     /** Whether everything that could be looked at is as the plan says; false before the first look has ended. */
@@ -199,7 +252,10 @@ final class Outlook {
     /** What only gets this computer ready may be missing: another one built the cluster. */
     private boolean otherwise(int ordinal) {
         StepState state = step(ordinal);
-        return state.status() == StepStatus.FAILED || state.status() == StepStatus.SKIPPED
-                || (state.status() == StepStatus.NEEDED && (state.work().drifted() || !prepared.plan().steps().get(ordinal).prepares()));
+        return state.status() == StepStatus.FAILED
+                || state.status() == StepStatus.SKIPPED
+                || (state.status() == StepStatus.NEEDED
+                        && (state.work().drifted()
+                                || !prepared.plan().steps().get(ordinal).prepares()));
     }
 }

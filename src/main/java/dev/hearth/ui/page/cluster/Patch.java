@@ -20,17 +20,27 @@ record Patch(List<Member> members, K3sVersion planned, SortedMap<String, String>
         members = List.copyOf(members);
     }
 
-    /** Empty when all run what is planned, when one runs something that no upgrade leads from, and where other hands set nodes up. */
+    /**
+     * Empty when all run what is planned, when one runs something that no upgrade leads from, and where other hands set
+     * nodes up.
+     */
     static Optional<Patch> of(Outlook outlook) {
-        List<Member> seen = outlook.live().stream().flatMap(live -> live.members().stream()).filter(Member::seen).toList();
+        List<Member> seen = outlook.live().stream()
+                .flatMap(live -> live.members().stream())
+                .filter(Member::seen)
+                .toList();
         List<String> running = seen.stream().map(Member::version).toList();
         Upgrade upgrade = outlook.prepared().upgrade();
         Optional<K3sVersion> planned = K3sVersion.parse(upgrade.k3s(running).version());
         if (planned.isEmpty() || outlook.prepared().spec().nodes().stream().anyMatch(NodeSpec::adopted)) {
             return Optional.empty();
         }
-        List<Member> others = seen.stream().filter(member -> !member.version().equals(planned.get().toString())).toList();
-        return upgrade.from(running).isEmpty() ? Optional.empty() : Optional.of(new Patch(others, planned.get(), upgrade.components()));
+        List<Member> others = seen.stream()
+                .filter(member -> !member.version().equals(planned.get().toString()))
+                .toList();
+        return upgrade.from(running).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Patch(others, planned.get(), upgrade.components()));
     }
 
     /** What runs now, each once. */

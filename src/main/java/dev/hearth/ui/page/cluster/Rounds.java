@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
 
-/** Does something again after a while, each time a little sooner or later, so that several desks do not look in step. On the window's thread. */
+/**
+ * Does something again after a while, each time a little sooner or later, so that several desks do not look in step. On
+ * the window's thread.
+ */
 final class Rounds {
     static final Duration EVERY = Duration.ofSeconds(30);
     /** How much sooner or later, as a part of {@link #EVERY}. */
@@ -32,11 +35,13 @@ final class Rounds {
         stop();
         int mine = round;
         Duration wait = Duration.ofMillis(Math.round(EVERY.toMillis() * (1 + JITTER * (2 * dice.getAsDouble() - 1))));
-        cancel = delay.after(wait, () -> ui.execute(() -> {
-            if (mine == round) {
-                task.run();
-            }
-        }));
+        cancel = delay.after(
+                wait,
+                () -> ui.execute(() -> {
+                    if (mine == round) {
+                        task.run();
+                    }
+                }));
     }
 
     void stop() {

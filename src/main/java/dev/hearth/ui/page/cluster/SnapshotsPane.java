@@ -50,25 +50,55 @@ final class SnapshotsPane extends Column {
         table.getStyleClass().add("h-small");
         table.getColumns().add(column("name", 312, Snapshot::name));
         table.getColumns().add(column("server", 58, Snapshot::node));
-        table.getColumns().add(column("size", 60, snapshot -> texts.get("snapshot.megabytes", Map.of("size", "%.1f".formatted(snapshot.bytes() / 1e6)))));
-        table.getColumns().add(column("made", 90, snapshot -> Age.of(snapshot.made(), model.cluster().now(), texts)));
-        table.getColumns().add(column("by", 120, snapshot -> texts.get("snapshot.by." + snapshot.by().id())));
-        table.getSelectionModel().selectedItemProperty().addListener((all, was, is) -> model.chosenProperty().set(is == null ? "" : is.name()));
-        Button restore = Buttons.says(Buttons.of("snapshot-restore", AftercareDialog.icon(Errand.RESTORE), texts.get("snapshot.restore"),
-                () -> model.ask(Errand.RESTORE)), texts.get("help.snapshot-restore"));
+        table.getColumns()
+                .add(column(
+                        "size",
+                        60,
+                        snapshot -> texts.get(
+                                "snapshot.megabytes", Map.of("size", "%.1f".formatted(snapshot.bytes() / 1e6)))));
+        table.getColumns()
+                .add(column(
+                        "made",
+                        90,
+                        snapshot -> Age.of(snapshot.made(), model.cluster().now(), texts)));
+        table.getColumns()
+                .add(column(
+                        "by",
+                        120,
+                        snapshot -> texts.get("snapshot.by." + snapshot.by().id())));
+        table.getSelectionModel()
+                .selectedItemProperty()
+                .addListener((all, was, is) -> model.chosenProperty().set(is == null ? "" : is.name()));
+        Button restore = Buttons.says(
+                Buttons.of(
+                        "snapshot-restore",
+                        AftercareDialog.icon(Errand.RESTORE),
+                        texts.get("snapshot.restore"),
+                        () -> model.ask(Errand.RESTORE)),
+                texts.get("help.snapshot-restore"));
         restore.disableProperty().bind(model.chosenProperty().isEmpty());
         HBox below = new HBox(8, Words.line(texts.get("snapshot.choose"), "h-muted", "h-small"), Words.gap(), restore);
         below.setAlignment(Pos.CENTER_LEFT);
         unseen.setId("snapshots-unseen");
         getChildren().addAll(table, below, unseen);
-        SteadySign.orNothing(model.snapshotsProperty(), Inquiry.State::asking).subscribe(found -> found.ifPresentOrElse(this::show, () -> none.setText("")));
+        SteadySign.orNothing(model.snapshotsProperty(), Inquiry.State::asking)
+                .subscribe(found -> found.ifPresentOrElse(this::show, () -> none.setText("")));
     }
 
     private void show(Inquiry.State<Snapshots> found) {
-        none.setText(texts.get(found.asking() ? "snapshot.looking" : found.answer().isPresent() ? "snapshot.none" : "snapshot.unknown"));
+        none.setText(texts.get(
+                found.asking()
+                        ? "snapshot.looking"
+                        : found.answer().isPresent() ? "snapshot.none" : "snapshot.unknown"));
         table.getItems().setAll(found.answer().map(Snapshots::all).orElse(List.of()));
-        unseen.getChildren().setAll(found.problem().stream().map(problem -> new ProblemRow(problem, texts)).toList());
-        found.answer().ifPresent(some -> some.unseen().values().forEach(problem -> unseen.getChildren().add(new ProblemRow(problem, texts))));
+        unseen.getChildren()
+                .setAll(found.problem().stream()
+                        .map(problem -> new ProblemRow(problem, texts))
+                        .toList());
+        found.answer()
+                .ifPresent(some -> some.unseen()
+                        .values()
+                        .forEach(problem -> unseen.getChildren().add(new ProblemRow(problem, texts))));
         unseen.setManaged(!unseen.getChildren().isEmpty());
     }
 

@@ -18,7 +18,10 @@ import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 
-/** The volumes that are lost with the node that leaves, and the tick without which it stays; nothing as long as there are none. */
+/**
+ * The volumes that are lost with the node that leaves, and the tick without which it stays; nothing as long as there
+ * are none.
+ */
 final class VolumesPane extends Column {
     /** Of the list, in pixels. */
     private static final double LIST = 110;
@@ -43,22 +46,42 @@ final class VolumesPane extends Column {
     private List<Node> parts(Inquiry.State<List<LocalVolume>> found) {
         String node = model.chosenProperty().get();
         if (found.asking()) {
-            return List.of(new Fact(Icon.INFO, "h-running", texts.get("aftercare.volumes.looking", Map.of("node", node)), "h-small"));
+            return List.of(new Fact(
+                    Icon.INFO, "h-running", texts.get("aftercare.volumes.looking", Map.of("node", node)), "h-small"));
         }
         if (found.problem().isPresent()) {
-            return List.of(new Fact(Icon.WARNING, "h-warn", texts.get("aftercare.volumes.unknown", Map.of("node", node)), "h-small"),
+            return List.of(
+                    new Fact(
+                            Icon.WARNING,
+                            "h-warn",
+                            texts.get("aftercare.volumes.unknown", Map.of("node", node)),
+                            "h-small"),
                     new ProblemRow(found.problem().get(), texts));
         }
-        return found.answer().filter(volumes -> !volumes.isEmpty())
-                .map(volumes -> List.of(new Fact(Icon.WARNING, "h-warn", texts.get("aftercare.volumes.lost", Map.of("node", node)), "h-small"),
-                        list(volumes), tick())).orElse(List.of());
+        return found.answer()
+                .filter(volumes -> !volumes.isEmpty())
+                .map(volumes -> List.of(
+                        new Fact(
+                                Icon.WARNING,
+                                "h-warn",
+                                texts.get("aftercare.volumes.lost", Map.of("node", node)),
+                                "h-small"),
+                        list(volumes),
+                        tick()))
+                .orElse(List.of());
     }
 
     private Node list(List<LocalVolume> volumes) {
         Column rows = new Column(4);
         rows.setPadding(new Insets(0, 0, 0, INDENT));
-        volumes.forEach(volume -> rows.getChildren().add(Words.of(volume.pods().isEmpty() ? volume.title()
-                : texts.get("aftercare.volumes.used", Map.of("volume", volume.title(), "pods", String.join(", ", volume.pods()))), "h-small")));
+        volumes.forEach(volume -> rows.getChildren()
+                .add(Words.of(
+                        volume.pods().isEmpty()
+                                ? volume.title()
+                                : texts.get(
+                                        "aftercare.volumes.used",
+                                        Map.of("volume", volume.title(), "pods", String.join(", ", volume.pods()))),
+                        "h-small")));
         Scroll scroll = Scroll.list("aftercare-volumes-list", texts.get("aftercare.volumes"), rows);
         scroll.setMaxHeight(LIST);
         return scroll;

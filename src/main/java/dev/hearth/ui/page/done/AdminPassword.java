@@ -12,8 +12,8 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * The password that Argo CD made for {@code admin}: kept on this desktop until its owner has taken it over, shown when that is asked for
- * and only as long as the page is. Used on the window's thread alone.
+ * The password that Argo CD made for {@code admin}: kept on this desktop until its owner has taken it over, shown when
+ * that is asked for and only as long as the page is. Used on the window's thread alone.
  */
 final class AdminPassword {
     /** How far its owner is with it. */
@@ -75,7 +75,8 @@ final class AdminPassword {
 
     void show(String cluster) {
         if (phase() == Phase.KEPT) {
-            inBackground(() -> bench.adminPassword(cluster).map(password -> new State(Phase.SHOWN, Optional.of(password), Optional.empty()))
+            inBackground(() -> bench.adminPassword(cluster)
+                    .map(password -> new State(Phase.SHOWN, Optional.of(password), Optional.empty()))
                     .orElseGet(() -> State.of(Phase.NONE)));
         }
     }

@@ -38,12 +38,15 @@ final class Command extends Column {
         getStyleClass().add("done-command");
     }
 
-    /** With a title beside the buttons, so that a long address has the whole width, and one more button that opens it. */
+    /**
+     * With a title beside the buttons, so that a long address has the whole width, and one more button that opens it.
+     */
     Command opening(String title, String name, Runnable open) {
         Label words = Words.of(title, "h-small", "h-medium");
         words.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(words, Priority.ALWAYS);
-        row.getChildren().setAll(words, row.getChildren().getLast(), button(line.getId() + "-open", Icon.LINK, name, open));
+        row.getChildren()
+                .setAll(words, row.getChildren().getLast(), button(line.getId() + "-open", Icon.LINK, name, open));
         getChildren().add(line);
         return this;
     }

@@ -20,8 +20,14 @@ final class DiesCard extends Column {
         card.setSpacing(9);
         PlatformSpec platform = proof.spec().platform();
         if (platform != null && proof.spec().nodes().size() > 1) {
-            Label pages = Words.of(texts.get("done.dies.pages", Map.of("address", proof.spec().addresses().traefik().toString())) + " "
-                    + texts.get(platform.highAvailability() ? "done.dies.argo.ha" : "done.dies.argo.one"), "h-small");
+            Label pages = Words.of(
+                    texts.get(
+                                    "done.dies.pages",
+                                    Map.of(
+                                            "address",
+                                            proof.spec().addresses().traefik().toString())) + " "
+                            + texts.get(platform.highAvailability() ? "done.dies.argo.ha" : "done.dies.argo.one"),
+                    "h-small");
             pages.setId("done-dies-pages");
             card.getChildren().add(pages);
         }
@@ -34,8 +40,17 @@ final class DiesCard extends Column {
         card.getChildren().add(Words.of(texts.get("done.dies.do"), "h-small"));
         if (platform != null) {
             String kept = platform.recovery().keptAt();
-            Label kit = Words.of(texts.get(kept == null ? "done.dies.kit" : "done.dies.kit.kept", Map.of("majority", Integer.toString(proof.quorum().majority()),
-                    "file", platform.recovery().file(), "kept", kept == null ? "" : kept)), "h-small");
+            Label kit = Words.of(
+                    texts.get(
+                            kept == null ? "done.dies.kit" : "done.dies.kit.kept",
+                            Map.of(
+                                    "majority",
+                                    Integer.toString(proof.quorum().majority()),
+                                    "file",
+                                    platform.recovery().file(),
+                                    "kept",
+                                    kept == null ? "" : kept)),
+                    "h-small");
             kit.setId("done-dies-kit");
             card.getChildren().add(kit);
         }

@@ -44,8 +44,10 @@ public final class DonePage implements Page {
         this.model = model;
         this.desktop = desktop;
         this.texts = model.texts();
-        this.merge = SteadySign.orNothing(model.mergeProperty(), state -> state == Merge.UNKNOWN || state == Merge.RUNNING);
-        this.kept = SteadySign.orNothing(model.password().stateProperty(), state -> state.phase() == AdminPassword.Phase.UNKNOWN);
+        this.merge =
+                SteadySign.orNothing(model.mergeProperty(), state -> state == Merge.UNKNOWN || state == Merge.RUNNING);
+        this.kept = SteadySign.orNothing(
+                model.password().stateProperty(), state -> state.phase() == AdminPassword.Phase.UNKNOWN);
         root.setId("page-done");
         root.getStyleClass().addAll("h-page", "done-page");
         root.setFitToWidth(true);
@@ -60,9 +62,14 @@ public final class DonePage implements Page {
     }
 
     private Node proof(Proof proof) {
-        Label title = label(texts.get(proof.ready() ? "done.ready" : "done.not-ready", Map.of("name", proof.spec().name())), "done-title");
+        Label title = label(
+                texts.get(
+                        proof.ready() ? "done.ready" : "done.not-ready",
+                        Map.of("name", proof.spec().name())),
+                "done-title");
         title.setId("done-title");
-        title.setGraphic((proof.ready() ? Icon.OK : Icon.WARNING).picture(proof.ready() ? "h-done" : "h-warn", "done-sign"));
+        title.setGraphic(
+                (proof.ready() ? Icon.OK : Icon.WARNING).picture(proof.ready() ? "h-done" : "h-warn", "done-sign"));
         VBox head = new Column(2, title, label(model.took(proof), "h-muted"));
 
         GridPane columns = new GridPane();
@@ -74,11 +81,20 @@ public final class DonePage implements Page {
             right.getChildren().add(new PagesCard(proof, platform, model, desktop));
         }
         password.ifPresent(PasswordCard::end);
-        password = platform == null ? Optional.empty() : Optional.of(new PasswordCard(model.password(), kept, proof.spec().name(), texts));
+        password = platform == null
+                ? Optional.empty()
+                : Optional.of(
+                        new PasswordCard(model.password(), kept, proof.spec().name(), texts));
         password.ifPresent(right.getChildren()::add);
         right.getChildren().addAll(kubeconfig(proof), next(proof));
-        columns.add(new Column(16, new ProofCard(proof, texts, model.now()), members(proof),
-                new DiesCard(proof, model.quorum(proof), model.drillProperty(), texts)), 0, 0);
+        columns.add(
+                new Column(
+                        16,
+                        new ProofCard(proof, texts, model.now()),
+                        members(proof),
+                        new DiesCard(proof, model.quorum(proof), model.drillProperty(), texts)),
+                0,
+                0);
         columns.add(right, 1, 0);
         return new Column(12, head, columns);
     }
@@ -108,7 +124,8 @@ public final class DonePage implements Page {
         merging.setId("done-merge");
         card.getChildren().add(merging);
         merge.subscribe(state -> {
-            boolean mine = merging.getScene() != null && merging.lookupAll(".button").stream().anyMatch(Node::isFocused);
+            boolean mine = merging.getScene() != null
+                    && merging.lookupAll(".button").stream().anyMatch(Node::isFocused);
             merging.getChildren().setAll(state.map(this::merge).orElseGet(() -> label("", "h-small")));
             if (mine) {
                 merging.lookupAll(".button").stream().findFirst().ifPresentOrElse(Node::requestFocus, this::focusFirst);
@@ -120,17 +137,26 @@ public final class DonePage implements Page {
     private Node merge(Merge state) {
         return switch (state) {
             case UNKNOWN -> label(texts.get("done.merge.looking"), "h-muted", "h-small");
-            case OFFERED -> Buttons.says(button("done-merge-ask", "done.merge", Icon.ADD, model::ask), texts.get("help.done-merge-ask"));
+            case OFFERED ->
+                Buttons.says(
+                        button("done-merge-ask", "done.merge", Icon.ADD, model::ask), texts.get("help.done-merge-ask"));
             case ASKED -> {
                 Button yes = button("done-merge-yes", "done.merge.yes", Icon.CHECK, model::merge);
                 yes.getStyleClass().add("accent");
                 Label question = label(model.question(), "h-small");
                 question.setId("done-merge-question");
-                yield new Column(8, question, new HBox(8, yes, button("done-merge-no", "done.merge.no", Icon.BACK, model::decline)));
+                yield new Column(
+                        8,
+                        question,
+                        new HBox(8, yes, button("done-merge-no", "done.merge.no", Icon.BACK, model::decline)));
             }
             case RUNNING -> label(texts.get("done.merge.running"), "h-muted", "h-small");
             case DONE -> merged(Icon.OK.picture("h-done"));
-            case FAILED -> new Column(8, merged(Icon.ERROR.picture("h-failed")), button("done-merge-again", "done.merge.again", Icon.RETRY, model::look));
+            case FAILED ->
+                new Column(
+                        8,
+                        merged(Icon.ERROR.picture("h-failed")),
+                        button("done-merge-again", "done.merge.again", Icon.RETRY, model::look));
         };
     }
 
@@ -143,9 +169,15 @@ public final class DonePage implements Page {
 
     private Region next(Proof proof) {
         String kubectl = "kubectl --context " + proof.context() + " ";
-        return card("done.next", Icon.NEXT, label(texts.get("done.next.look"), "h-small"), new Command("done-next-nodes", kubectl + "get nodes -o wide", texts),
-                label(texts.get("done.next.pods"), "h-small"), new Command("done-next-pods", kubectl + "get pods -A", texts),
-                label(texts.get("done.next.server"), "h-small"), new Command("done-next-server", "sudo k3s kubectl get nodes", texts));
+        return card(
+                "done.next",
+                Icon.NEXT,
+                label(texts.get("done.next.look"), "h-small"),
+                new Command("done-next-nodes", kubectl + "get nodes -o wide", texts),
+                label(texts.get("done.next.pods"), "h-small"),
+                new Command("done-next-pods", kubectl + "get pods -A", texts),
+                label(texts.get("done.next.server"), "h-small"),
+                new Command("done-next-server", "sudo k3s kubectl get nodes", texts));
     }
 
     private Button button(String id, String key, Icon icon, Runnable action) {

@@ -35,7 +35,9 @@ import javafx.beans.value.ObservableValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Proof and what comes next, of the last run. Used on the window's thread alone; files are touched in the background. */
+/**
+ * Proof and what comes next, of the last run. Used on the window's thread alone; files are touched in the background.
+ */
 public final class DoneViewModel implements PageLogic {
     private static final Logger LOG = LoggerFactory.getLogger(DoneViewModel.class);
 
@@ -76,14 +78,19 @@ public final class DoneViewModel implements PageLogic {
         this.password = new AdminPassword(bench, background, ui);
         this.drill = new Inquiry<>(background, ui);
         this.authority = new Inquiry<>(background, ui);
-        draft.ranProperty().subscribe(run -> draft.preparedProperty().get().map(Prepared::spec).or(draft::spec)
-                .ifPresent(spec -> run.map((RunState state) -> Proof.of(spec, state)).ifPresent(found -> tell(Optional.of(found)))));
+        draft.ranProperty()
+                .subscribe(run -> draft.preparedProperty()
+                        .get()
+                        .map(Prepared::spec)
+                        .or(draft::spec)
+                        .ifPresent(spec -> run.map((RunState state) -> Proof.of(spec, state))
+                                .ifPresent(found -> tell(Optional.of(found)))));
         draft.onOpened(() -> tell(Optional.empty()));
     }
 
     /**
-     * A run has ended. One that does not build proves nothing, and the cluster may be another after it: what holds still is recalled when the page is
-     * entered.
+     * A run has ended. One that does not build proves nothing, and the cluster may be another after it: what holds
+     * still is recalled when the page is entered.
      */
     public void ended(Prepared prepared, boolean well) {
         if (well && !prepared.builds()) {
@@ -117,7 +124,10 @@ public final class DoneViewModel implements PageLogic {
     /** Follows the members, and looks whether the user's kubeconfig has the cluster already. */
     @Override
     public void entered() {
-        Optional<ClusterSpec> other = draft.spec().filter(spec -> proof.get().filter(found -> found.spec().name().equals(spec.name())).isEmpty());
+        Optional<ClusterSpec> other = draft.spec()
+                .filter(spec -> proof.get()
+                        .filter(found -> found.spec().name().equals(spec.name()))
+                        .isEmpty());
         if (other.isPresent()) {
             tell(Optional.empty());
             background.execute(() -> recall(other.get()));
@@ -130,9 +140,15 @@ public final class DoneViewModel implements PageLogic {
     private void recall(ClusterSpec spec) {
         try {
             List<Entry> entries = bench.past(spec.name());
-            Optional<Proof> found = entries.isEmpty() ? Optional.empty() : KeptRun.last(bench.prepare(spec).plan(), entries).map(run -> Proof.of(spec, run));
+            Optional<Proof> found = entries.isEmpty()
+                    ? Optional.empty()
+                    : KeptRun.last(bench.prepare(spec).plan(), entries).map(run -> Proof.of(spec, run));
             ui.execute(() -> {
-                if (found.isPresent() && proof.get().isEmpty() && draft.spec().filter(now -> now.name().equals(spec.name())).isPresent()) {
+                if (found.isPresent()
+                        && proof.get().isEmpty()
+                        && draft.spec()
+                                .filter(now -> now.name().equals(spec.name()))
+                                .isPresent()) {
                     tell(found);
                     shown();
                 }
@@ -146,9 +162,13 @@ public final class DoneViewModel implements PageLogic {
     }
 
     private void shown() {
-        proof.get().ifPresent(found -> drill.ask(() -> KeptDrill.last(bench.past(found.spec().name()))));
+        proof.get()
+                .ifPresent(found ->
+                        drill.ask(() -> KeptDrill.last(bench.past(found.spec().name()))));
         proof.get().filter(Proof::ready).ifPresent(found -> live.follow(found.spec(), found.members()));
-        proof.get().filter(found -> found.spec().platform() != null).ifPresent(found -> password.look(found.spec().name()));
+        proof.get()
+                .filter(found -> found.spec().platform() != null)
+                .ifPresent(found -> password.look(found.spec().name()));
         look();
     }
 
@@ -157,20 +177,23 @@ public final class DoneViewModel implements PageLogic {
         if (merge.get() == Merge.FAILED) {
             merge.set(Merge.UNKNOWN);
         }
-        proof.get().filter(found -> merge.get() == Merge.UNKNOWN).ifPresent(found -> background.execute(() -> {
-            try {
-                Kubeconfigs kubeconfigs = bench.kubeconfigs();
-                Path own = own(found);
-                boolean there = kubeconfigs.contains(kubeconfigs.defaultFile(), found.context(), kubeconfigs.load(own));
-                ui.execute(() -> {
-                    file.set(own.toString());
-                    merged.set(there ? text("done.merged.already", Map.of()) : "");
-                    merge.set(there ? Merge.DONE : Merge.OFFERED);
-                });
-            } catch (ProblemException e) {
-                failed(e.problem());
-            }
-        }));
+        proof.get()
+                .filter(found -> merge.get() == Merge.UNKNOWN)
+                .ifPresent(found -> background.execute(() -> {
+                    try {
+                        Kubeconfigs kubeconfigs = bench.kubeconfigs();
+                        Path own = own(found);
+                        boolean there =
+                                kubeconfigs.contains(kubeconfigs.defaultFile(), found.context(), kubeconfigs.load(own));
+                        ui.execute(() -> {
+                            file.set(own.toString());
+                            merged.set(there ? text("done.merged.already", Map.of()) : "");
+                            merge.set(there ? Merge.DONE : Merge.OFFERED);
+                        });
+                    } catch (ProblemException e) {
+                        failed(e.problem());
+                    }
+                }));
     }
 
     @Override
@@ -199,7 +222,8 @@ public final class DoneViewModel implements PageLogic {
             background.execute(() -> {
                 try {
                     Kubeconfigs kubeconfigs = bench.kubeconfigs();
-                    Optional<Path> backup = kubeconfigs.merge(kubeconfigs.defaultFile(), found.context(), kubeconfigs.load(own(found)));
+                    Optional<Path> backup =
+                            kubeconfigs.merge(kubeconfigs.defaultFile(), found.context(), kubeconfigs.load(own(found)));
                     ui.execute(() -> {
                         merged.set(backup.map(path -> text("done.merged.backup", Map.of("backup", path.toString())))
                                 .orElseGet(() -> text("done.merged.new", Map.of())));
@@ -214,10 +238,11 @@ public final class DoneViewModel implements PageLogic {
 
     /** The certificate of the home's own CA comes from the cluster, which made it. */
     void saveAuthority(Path target) {
-        proof.get().ifPresent(found -> authority.ask(() -> {
-            UserFile.text(target, bench.operations().authority(found.spec()));
-            return target;
-        }));
+        proof.get()
+                .ifPresent(found -> authority.ask(() -> {
+                    UserFile.text(target, bench.operations().authority(found.spec()));
+                    return target;
+                }));
     }
 
     /** The file that it was written to, or why it was not. */
@@ -247,14 +272,19 @@ public final class DoneViewModel implements PageLogic {
 
     String took(Proof found) {
         Duration took = found.took();
-        return texts.get(took.toMinutes() == 0 ? "done.took.seconds" : "done.took",
+        return texts.get(
+                took.toMinutes() == 0 ? "done.took.seconds" : "done.took",
                 Map.of("minutes", Long.toString(took.toMinutes()), "seconds", Integer.toString(took.toSecondsPart())));
     }
 
     /** What the last failover drill measured, or where one is begun. */
     ObservableValue<String> drillProperty() {
-        return drill.stateProperty().map(state -> state.answer().flatMap(last -> last)
-                .map(last -> texts.get("done.dies.drilled", Map.of("age", Age.of(last.at(), now(), texts), "seconds", last.seconds())))
+        return drill.stateProperty()
+                .map(state -> state.answer()
+                        .flatMap(last -> last)
+                        .map(last -> texts.get(
+                                "done.dies.drilled",
+                                Map.of("age", Age.of(last.at(), now(), texts), "seconds", last.seconds())))
                         .orElseGet(() -> texts.get("done.dies.drill")));
     }
 
@@ -262,16 +292,34 @@ public final class DoneViewModel implements PageLogic {
     String quorum(Proof found) {
         Quorum quorum = found.quorum();
         Optional<NodeSpec> own = found.spec().apiNode();
-        String key = own.isPresent() && quorum.servers() > 1 ? "done.quorum.own" : quorum.highlyAvailable() ? "done.quorum.safe"
-                : quorum.servers() == 2 ? "done.quorum.two" : "done.quorum.one";
-        return texts.get(key, Map.of("servers", Integer.toString(quorum.servers()), "tolerated", Integer.toString(quorum.tolerated()),
-                "majority", Integer.toString(quorum.majority()), "node", own.map(NodeSpec::name).orElse("")));
+        String key = own.isPresent() && quorum.servers() > 1
+                ? "done.quorum.own"
+                : quorum.highlyAvailable()
+                        ? "done.quorum.safe"
+                        : quorum.servers() == 2 ? "done.quorum.two" : "done.quorum.one";
+        return texts.get(
+                key,
+                Map.of(
+                        "servers",
+                        Integer.toString(quorum.servers()),
+                        "tolerated",
+                        Integer.toString(quorum.tolerated()),
+                        "majority",
+                        Integer.toString(quorum.majority()),
+                        "node",
+                        own.map(NodeSpec::name).orElse("")));
     }
 
     /** Where kubectl goes by the kubeconfig. */
     String context(Proof found) {
         Optional<NodeSpec> own = found.spec().apiNode();
-        return texts.get(own.isPresent() ? "done.context.own" : "done.context", Map.of("context", found.context(), "node", own.map(NodeSpec::name).orElse("")));
+        return texts.get(
+                own.isPresent() ? "done.context.own" : "done.context",
+                Map.of(
+                        "context",
+                        found.context(),
+                        "node",
+                        own.map(NodeSpec::name).orElse("")));
     }
 
     /** By the clock that runs go by. */

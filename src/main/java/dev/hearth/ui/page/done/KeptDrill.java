@@ -21,9 +21,13 @@ record KeptDrill(Instant at, String seconds) {
 
     /** @param entries what was kept of all runs; empty when none of them was a drill that came to its end */
     static Optional<KeptDrill> last(List<Entry> entries) {
-        return entries.reversed().stream().filter(entry -> entry.event() instanceof Event.StepDone done && done.step().equals(FAILOVER)).findFirst().flatMap(entry -> {
-            Matcher silent = SILENT.matcher(((Event.StepDone) entry.event()).evidence());
-            return silent.find() ? Optional.of(new KeptDrill(entry.at(), silent.group(1))) : Optional.empty();
-        });
+        return entries.reversed().stream()
+                .filter(entry -> entry.event() instanceof Event.StepDone done
+                        && done.step().equals(FAILOVER))
+                .findFirst()
+                .flatMap(entry -> {
+                    Matcher silent = SILENT.matcher(((Event.StepDone) entry.event()).evidence());
+                    return silent.find() ? Optional.of(new KeptDrill(entry.at(), silent.group(1))) : Optional.empty();
+                });
     }
 }

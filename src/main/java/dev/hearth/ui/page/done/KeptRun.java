@@ -13,7 +13,10 @@ import java.util.Optional;
 final class KeptRun {
     private KeptRun() {}
 
-    /** Empty when none was kept whole: one that was cut off proves nothing, and neither does one that only changed a node. */
+    /**
+     * Empty when none was kept whole: one that was cut off proves nothing, and neither does one that only changed a
+     * node.
+     */
     static Optional<RunState> last(Plan plan, List<Entry> entries) {
         List<Entry> run = new ArrayList<>();
         List<Entry> last = List.of();
@@ -30,8 +33,10 @@ final class KeptRun {
     }
 
     private static boolean builds(Entry first) {
-        return first.event() instanceof Event.RunStarted started && started.mode() == Event.Mode.APPLY
-                && (started.steps().contains(Claim.API.step()) || started.steps().contains(Claim.API_AT_NODE.step()))
+        return first.event() instanceof Event.RunStarted started
+                && started.mode() == Event.Mode.APPLY
+                && (started.steps().contains(Claim.API.step())
+                        || started.steps().contains(Claim.API_AT_NODE.step()))
                 && started.steps().contains(Claim.MEMBERS.step());
     }
 }

@@ -48,7 +48,11 @@ record Pages(List<Link> links, boolean ownAuthority) {
 
     /** Their names as a line of a hosts file, for who has no DNS that tells them. */
     String hosts(Ipv4 address) {
-        return address + " " + links.stream().map(link -> URI.create(link.url()).getHost()).distinct().collect(Collectors.joining(" "));
+        return address + " "
+                + links.stream()
+                        .map(link -> URI.create(link.url()).getHost())
+                        .distinct()
+                        .collect(Collectors.joining(" "));
     }
 
     /**
@@ -57,14 +61,25 @@ record Pages(List<Link> links, boolean ownAuthority) {
      * @param os the property os.name
      */
     static String names(PlatformSpec platform, Ipv4 address, String os, Texts texts) {
-        return texts.get(platform.ofTheHome() ? "done.names.home" : "done.names", Map.of("wildcard", platform.wildcard(), "domain", platform.domain(),
-                "address", address.toString(), "file", os.startsWith("Windows") ? "C:\\Windows\\System32\\drivers\\etc\\hosts" : "/etc/hosts"));
+        return texts.get(
+                platform.ofTheHome() ? "done.names.home" : "done.names",
+                Map.of(
+                        "wildcard",
+                        platform.wildcard(),
+                        "domain",
+                        platform.domain(),
+                        "address",
+                        address.toString(),
+                        "file",
+                        os.startsWith("Windows") ? "C:\\Windows\\System32\\drivers\\etc\\hosts" : "/etc/hosts"));
     }
 
     /** The address that a step which is ready asks. */
     private static Optional<String> asked(RunState run, String id) {
         StepId step = StepId.of(id);
-        return run.step(step).filter(state -> state.status().ready()).flatMap(state -> run.plan().ordinal(step))
+        return run.step(step)
+                .filter(state -> state.status().ready())
+                .flatMap(state -> run.plan().ordinal(step))
                 .map(ordinal -> run.plan().info(ordinal).patience().polls());
     }
 }

@@ -29,7 +29,8 @@ final class PasswordCard extends Column {
     private final Subscription follows;
 
     /** @param state as the page tells it; empty for nothing */
-    PasswordCard(AdminPassword model, ObservableValue<Optional<AdminPassword.State>> state, String cluster, Texts texts) {
+    PasswordCard(
+            AdminPassword model, ObservableValue<Optional<AdminPassword.State>> state, String cluster, Texts texts) {
         this.model = model;
         this.cluster = cluster;
         this.texts = texts;
@@ -44,11 +45,15 @@ final class PasswordCard extends Column {
     }
 
     private void show(Optional<AdminPassword.State> state) {
-        boolean mine = getScene() != null && content.lookupAll(".button").stream().anyMatch(Node::isFocused);
+        boolean mine =
+                getScene() != null && content.lookupAll(".button").stream().anyMatch(Node::isFocused);
         content.getChildren().setAll(state.map(this::parts).orElseGet(() -> List.of(Words.of("", "h-small"))));
         if (mine) {
             content.applyCss();
-            content.lookupAll(".button").stream().filter(button -> !button.getId().endsWith("-copy")).findFirst().ifPresent(Node::requestFocus);
+            content.lookupAll(".button").stream()
+                    .filter(button -> !button.getId().endsWith("-copy"))
+                    .findFirst()
+                    .ifPresent(Node::requestFocus);
         }
     }
 
@@ -56,20 +61,51 @@ final class PasswordCard extends Column {
         return switch (state.phase()) {
             case UNKNOWN -> List.of(say("done.password.looking", "h-muted"));
             case NONE -> List.of(say("done.password.none", "h-muted"));
-            case KEPT -> List.of(say("done.password.kept"), Buttons.of("done-password-show", Icon.KEY, texts.get("done.password.show"), () -> model.show(cluster)));
-            case SHOWN -> List.of(say("done.password.shown"), password(state),
-                    Buttons.of("done-password-delete", Icon.CHECK, texts.get("done.password.delete"), model::ask));
-            case ASKED -> List.of(password(state), say("done.password.question"), new HBox(8,
-                    Buttons.of("done-password-no", Icon.BACK, texts.get("done.password.no"), model::keep),
-                    Buttons.of("done-password-yes", Icon.CHECK, texts.get("done.password.yes"), () -> model.delete(cluster), Styles.DANGER)));
+            case KEPT ->
+                List.of(
+                        say("done.password.kept"),
+                        Buttons.of(
+                                "done-password-show",
+                                Icon.KEY,
+                                texts.get("done.password.show"),
+                                () -> model.show(cluster)));
+            case SHOWN ->
+                List.of(
+                        say("done.password.shown"),
+                        password(state),
+                        Buttons.of("done-password-delete", Icon.CHECK, texts.get("done.password.delete"), model::ask));
+            case ASKED ->
+                List.of(
+                        password(state),
+                        say("done.password.question"),
+                        new HBox(
+                                8,
+                                Buttons.of("done-password-no", Icon.BACK, texts.get("done.password.no"), model::keep),
+                                Buttons.of(
+                                        "done-password-yes",
+                                        Icon.CHECK,
+                                        texts.get("done.password.yes"),
+                                        () -> model.delete(cluster),
+                                        Styles.DANGER)));
             case DELETED -> List.of(new Fact(Icon.OK, "h-done", texts.get("done.password.deleted"), "h-small"));
-            case FAILED -> List.of(new Fact(Icon.ERROR, "h-failed", state.problem().map(problem -> ProblemText.of(problem, texts))
-                    .map(words -> words.found() + " " + words.fix()).orElse(""), "h-small"));
+            case FAILED ->
+                List.of(new Fact(
+                        Icon.ERROR,
+                        "h-failed",
+                        state.problem()
+                                .map(problem -> ProblemText.of(problem, texts))
+                                .map(words -> words.found() + " " + words.fix())
+                                .orElse(""),
+                        "h-small"));
         };
     }
 
     private Node password(AdminPassword.State state) {
-        return new CopyText("done-admin-password", texts.get("done.password.name"), state.password().map(Secret::revealText).orElse(""), texts);
+        return new CopyText(
+                "done-admin-password",
+                texts.get("done.password.name"),
+                state.password().map(Secret::revealText).orElse(""),
+                texts);
     }
 
     private Node say(String key, String... styles) {

@@ -27,7 +27,14 @@ import java.util.stream.Stream;
  * @param server address of the API through the VIP
  * @param proven what the plan was to prove, in its order
  */
-record Proof(boolean ready, ClusterSpec spec, String server, List<Proven> proven, Pages pages, List<Member> members, Duration took) {
+record Proof(
+        boolean ready,
+        ClusterSpec spec,
+        String server,
+        List<Proven> proven,
+        Pages pages,
+        List<Member> members,
+        Duration took) {
     private static final Pattern CONDITION = Pattern.compile("(\\w+)=(\\w+)");
 
     Proof {
@@ -45,18 +52,29 @@ record Proof(boolean ready, ClusterSpec spec, String server, List<Proven> proven
         List<Member> members = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
             Map<String, String> conditions = Stream.of("ready", "join-server", "join-agent")
-                    .map(step -> seen(run, StepId.of(node.name() + "/" + step))).flatMap(Optional::stream)
-                    .map(found -> conditions(found.evidence())).findFirst().orElse(Map.of());
+                    .map(step -> seen(run, StepId.of(node.name() + "/" + step)))
+                    .flatMap(Optional::stream)
+                    .map(found -> conditions(found.evidence()))
+                    .findFirst()
+                    .orElse(Map.of());
             members.add(Member.of(node, conditions));
         }
-        return new Proof(run.outcome().equals(Optional.of(Event.Outcome.READY)), spec, "https://" + spec.addresses().vip() + ":6443",
-                Arrays.stream(Claim.values()).filter(claim -> run.step(claim.step()).isPresent()).map(claim -> new Proven(claim, seen(run, claim.step()))).toList(),
-                Pages.of(spec, run), members,
+        return new Proof(
+                run.outcome().equals(Optional.of(Event.Outcome.READY)),
+                spec,
+                "https://" + spec.addresses().vip() + ":6443",
+                Arrays.stream(Claim.values())
+                        .filter(claim -> run.step(claim.step()).isPresent())
+                        .map(claim -> new Proven(claim, seen(run, claim.step())))
+                        .toList(),
+                Pages.of(spec, run),
+                members,
                 run.lasted(run.endedAt().or(run::startedAt).orElse(Instant.EPOCH)));
     }
 
     private static Optional<Seen> seen(RunState run, StepId id) {
-        return run.step(id).filter(step -> step.status().ready())
+        return run.step(id)
+                .filter(step -> step.status().ready())
                 .flatMap(step -> step.endedAt().map(at -> new Seen(step.evidence(), at)));
     }
 

@@ -22,15 +22,25 @@ import javafx.scene.layout.VBox;
 
 /** A table of what was proved: what, when, and what was found. */
 final class ProofCard extends Column {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private static final Duration FRESH = Duration.ofHours(1);
 
     /** @param now what was proved more than an hour ago is told with its age */
     ProofCard(Proof proof, Texts texts, Instant now) {
-        long proved = proof.proven().stream().filter(each -> each.seen().isPresent()).count();
-        Label count = Words.line(texts.get("done.proof.count",
-                Map.of("proved", Long.toString(proved), "all", Integer.toString(proof.proven().size()))), "h-muted", "h-small");
+        long proved =
+                proof.proven().stream().filter(each -> each.seen().isPresent()).count();
+        Label count = Words.line(
+                texts.get(
+                        "done.proof.count",
+                        Map.of(
+                                "proved",
+                                Long.toString(proved),
+                                "all",
+                                Integer.toString(proof.proven().size()))),
+                "h-muted",
+                "h-small");
         count.setId("done-proved");
         count.setMinWidth(USE_PREF_SIZE);
         VBox rows = new Column(8);
@@ -42,12 +52,17 @@ final class ProofCard extends Column {
     private static HBox row(Proven proven, Texts texts, Instant now) {
         boolean seen = proven.seen().isPresent();
         String title = texts.get("done.proof." + proven.claim().id());
-        String found = proven.seen().map(some -> EvidenceText.of(some.evidence(), texts)).orElseGet(() -> texts.get("done.unseen"));
+        String found = proven.seen()
+                .map(some -> EvidenceText.of(some.evidence(), texts))
+                .orElseGet(() -> texts.get("done.unseen"));
         Label evidence = Words.of(found, seen ? "h-mono" : "h-muted", "h-small");
         evidence.setId("done-proof-" + proven.claim().id());
         VBox words = new Column(1, Words.of(title, "h-medium", "h-small"), evidence);
         HBox.setHgrow(words, Priority.ALWAYS);
-        String time = proven.seen().map(some -> some.at().isBefore(now.minus(FRESH)) ? Age.of(some.at(), now, texts) : TIME.format(some.at())).orElse("");
+        String time = proven.seen()
+                .map(some ->
+                        some.at().isBefore(now.minus(FRESH)) ? Age.of(some.at(), now, texts) : TIME.format(some.at()))
+                .orElse("");
         Label at = Words.line(time, "h-muted", "h-mono", "h-small");
         at.setId("done-proof-" + proven.claim().id() + "-at");
         at.setMinWidth(USE_PREF_SIZE);

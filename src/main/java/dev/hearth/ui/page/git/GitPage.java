@@ -38,12 +38,19 @@ public final class GitPage implements Page {
         this.model = model;
         repository = new RepositoryCard(model, texts, desktop);
         test = new TestCard(model, texts, clock, repository::focusPlace);
-        ha = new ChoiceRow(model.field(GitViewModel.HIGH_AVAILABILITY), GitViewModel.HIGH_AVAILABILITY, texts, "no", "yes");
-        Card argo = new Card(Icon.CLUSTER, texts.get("git.argo.title"), ha, Words.of(texts.get("git.argo.what"), "h-muted", "h-small"));
+        ha = new ChoiceRow(
+                model.field(GitViewModel.HIGH_AVAILABILITY), GitViewModel.HIGH_AVAILABILITY, texts, "no", "yes");
+        Card argo = new Card(
+                Icon.CLUSTER,
+                texts.get("git.argo.title"),
+                ha,
+                Words.of(texts.get("git.argo.what"), "h-muted", "h-small"));
         argo.setSpacing(8);
         argo.visibleProperty().bind(model.offersHighAvailability());
         argo.managedProperty().bind(argo.visibleProperty());
-        Card writes = new Card(Icon.SHIELD, texts.get("git.writes.title"),
+        Card writes = new Card(
+                Icon.SHIELD,
+                texts.get("git.writes.title"),
                 new Fact(Icon.OK, "h-done", texts.get("git.writes.apps")),
                 new Fact(Icon.OK, "h-done", texts.get("git.writes.sealed")),
                 new Fact(Icon.OK, "h-done", texts.get("git.writes.readme")),

@@ -35,6 +35,7 @@ public final class GitViewModel implements PageLogic {
     private static final Pattern LOGIN = Pattern.compile("(https?://)([^/\\s:@]*)(?::([^/\\s]*))?@(.*)");
     /** No host's tokens are shorter, and hardly a name is longer. */
     private static final int SHORTEST_TOKEN = 20;
+
     private final PageContext context;
     private final DraftModel model;
     private final Map<String, FieldModel> fields = new LinkedHashMap<>();
@@ -43,6 +44,7 @@ public final class GitViewModel implements PageLogic {
     private final TestViewModel test;
     /** The places of the kinds that are not chosen now. */
     private final Map<Kind, String> places = new EnumMap<>(Kind.class);
+
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyStringWrapper primary = new ReadOnlyStringWrapper("");
     private Runnable advance = () -> {};
@@ -64,8 +66,13 @@ public final class GitViewModel implements PageLogic {
         field("user", Git::user, (g, text) -> new Git(g.kind(), g.place(), g.branch(), g.key(), text, g.ca()));
         fields.put(TOKEN, token.field());
         fields.put(PASSPHRASE, passphrase.field());
-        fields.put(HIGH_AVAILABILITY, FieldModel.at(model, HIGH_AVAILABILITY, draft -> draft.platform().highAvailability(),
-                (draft, text) -> draft.withPlatform(draft.platform().withHighAvailability(text))));
+        fields.put(
+                HIGH_AVAILABILITY,
+                FieldModel.at(
+                        model,
+                        HIGH_AVAILABILITY,
+                        draft -> draft.platform().highAvailability(),
+                        (draft, text) -> draft.withPlatform(draft.platform().withHighAvailability(text))));
         for (FieldModel secret : List.of(token.field(), passphrase.field())) {
             secret.textProperty().addListener((all, was, is) -> {
                 test.tell();
@@ -85,8 +92,14 @@ public final class GitViewModel implements PageLogic {
     }
 
     private void field(String key, Function<Git, String> get, BiFunction<Git, String, Git> set) {
-        fields.put("git." + key, FieldModel.at(model, "git." + key, draft -> get.apply(draft.platform().git()),
-                (draft, text) -> draft.withPlatform(draft.platform().withGit(set.apply(draft.platform().git(), text)))));
+        fields.put(
+                "git." + key,
+                FieldModel.at(
+                        model,
+                        "git." + key,
+                        draft -> get.apply(draft.platform().git()),
+                        (draft, text) -> draft.withPlatform(draft.platform()
+                                .withGit(set.apply(draft.platform().git(), text)))));
     }
 
     /** An address of SSH is none of HTTPS: each kind has its own place, put aside while another is chosen. */
@@ -98,7 +111,9 @@ public final class GitViewModel implements PageLogic {
             return now;
         }
         // With no repository wanted, the place is what was typed for the kind before.
-        Kind owner = before != Kind.NONE ? before : shown != Kind.NONE ? shown : Kind.of(new Git("", git.place(), "", "", ""));
+        Kind owner = before != Kind.NONE
+                ? before
+                : shown != Kind.NONE ? shown : Kind.of(new Git("", git.place(), "", "", ""));
         places.put(owner, git.place());
         shown = after;
         return new Git(kind, places.getOrDefault(after, ""), git.branch(), git.key(), git.user(), git.ca());
@@ -108,7 +123,10 @@ public final class GitViewModel implements PageLogic {
         return LOGIN.matcher(place.strip()).matches();
     }
 
-    /** Hosts show addresses for cloning with user and token in them: both go to their own fields, before the draft is saved. */
+    /**
+     * Hosts show addresses for cloning with user and token in them: both go to their own fields, before the draft is
+     * saved.
+     */
     void takeApart() {
         Matcher login = LOGIN.matcher(git().place().strip());
         if (!login.matches() || Kind.of(git()) == Kind.NONE) {
@@ -133,7 +151,8 @@ public final class GitViewModel implements PageLogic {
 
     /** No host gets the token of another; one that was typed before a host was named is for the first. */
     private void own() {
-        String now = Kind.of(git()) == Kind.HTTPS ? new GitTarget.Https(git().place().strip(), "", "").host() : "";
+        String now =
+                Kind.of(git()) == Kind.HTTPS ? new GitTarget.Https(git().place().strip(), "", "").host() : "";
         if (!now.isEmpty() && !now.equals(host)) {
             if (!host.isEmpty() || token.typed().isEmpty()) {
                 token.forget();
@@ -161,7 +180,9 @@ public final class GitViewModel implements PageLogic {
 
     @Override
     public ObservableValue<String> summary() {
-        return model.draftProperty().map(draft -> context.texts().get("git.summary." + Kind.of(draft.platform().git()).id()));
+        return model.draftProperty()
+                .map(draft -> context.texts()
+                        .get("git.summary." + Kind.of(draft.platform().git()).id()));
     }
 
     @Override
@@ -170,8 +191,8 @@ public final class GitViewModel implements PageLogic {
     }
 
     /**
-     * Tests a repository at a server that was not tested as it stands, and then goes on by itself, unless somebody typed meanwhile; what it found is
-     * said once.
+     * Tests a repository at a server that was not tested as it stands, and then goes on by itself, unless somebody
+     * typed meanwhile; what it found is said once.
      */
     @Override
     public boolean primary() {
@@ -179,7 +200,9 @@ public final class GitViewModel implements PageLogic {
             return true;
         }
         test(() -> {
-            if (test.stateProperty().get().phase() == TestViewModel.Phase.REACHED && test.current() && problems.get().stream().noneMatch(Problem::blocks)) {
+            if (test.stateProperty().get().phase() == TestViewModel.Phase.REACHED
+                    && test.current()
+                    && problems.get().stream().noneMatch(Problem::blocks)) {
                 advance.run();
             }
         });
@@ -246,7 +269,9 @@ public final class GitViewModel implements PageLogic {
 
     /** From three nodes on; also when it was asked for before a node went, so that it can be taken back. */
     ObservableValue<Boolean> offersHighAvailability() {
-        return model.draftProperty().map(draft -> draft.nodes().size() >= 3 || draft.platform().highAvailability().strip().equals("yes"));
+        return model.draftProperty()
+                .map(draft -> draft.nodes().size() >= 3
+                        || draft.platform().highAvailability().strip().equals("yes"));
     }
 
     String cluster() {
@@ -286,13 +311,24 @@ public final class GitViewModel implements PageLogic {
     }
 
     private List<Problem> missing() {
-        boolean lacks = wanted().getValue() && Kind.of(git()) == Kind.HTTPS && context.bench().secrets().find(SecretRef.gitToken()).isEmpty();
-        return lacks ? List.of(Problem.blocking(ProblemCode.GIT_TOKEN_MISSING, Map.of("url", git().place(), "user", git().user().isBlank() ? "git" : git().user()))
-                .at(Field.of(TOKEN))) : List.of();
+        boolean lacks = wanted().getValue()
+                && Kind.of(git()) == Kind.HTTPS
+                && context.bench().secrets().find(SecretRef.gitToken()).isEmpty();
+        return lacks
+                ? List.of(Problem.blocking(
+                                ProblemCode.GIT_TOKEN_MISSING,
+                                Map.of(
+                                        "url",
+                                        git().place(),
+                                        "user",
+                                        git().user().isBlank() ? "git" : git().user()))
+                        .at(Field.of(TOKEN)))
+                : List.of();
     }
 
     private void judge() {
-        List<Problem> found = new ArrayList<>(model.problems(path -> path.startsWith("git.") || path.equals(HIGH_AVAILABILITY)));
+        List<Problem> found =
+                new ArrayList<>(model.problems(path -> path.startsWith("git.") || path.equals(HIGH_AVAILABILITY)));
         found.addAll(missing());
         if (wanted().getValue()) {
             found.addAll(test.problems());

@@ -18,9 +18,15 @@ import java.util.stream.Collectors;
  * @param files of the branch
  * @param writtenFor the cluster that Hearth wrote the branch for, as far as it says so
  */
-public record Heads(String branch, SortedMap<String, String> heads, SortedSet<String> files, Optional<String> writtenFor, Instant at) {
+public record Heads(
+        String branch,
+        SortedMap<String, String> heads,
+        SortedSet<String> files,
+        Optional<String> writtenFor,
+        Instant at) {
     /** Branches that begin so are for Hearth alone. */
     static final String OWN = "hearth/";
+
     private static final int FEW = 3;
 
     /** What is there, as far as it decides what Hearth does. */
@@ -59,7 +65,8 @@ public record Heads(String branch, SortedMap<String, String> heads, SortedSet<St
 
     /** Whether the user has to choose first: Hearth writes nothing beside the work of others unasked. */
     boolean theirs(String cluster) {
-        return Set.of(Standing.FOREIGN, Standing.ANOTHER, Standing.BRANCH_MISSING).contains(standing(cluster));
+        return Set.of(Standing.FOREIGN, Standing.ANOTHER, Standing.BRANCH_MISSING)
+                .contains(standing(cluster));
     }
 
     /** The first few files or branches. */

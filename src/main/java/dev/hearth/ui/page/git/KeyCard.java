@@ -17,9 +17,14 @@ import javafx.scene.layout.HBox;
 final class KeyCard extends Column {
     KeyCard(GitViewModel model, Texts texts, Desktop desktop) {
         Button show = Buttons.of("deploy-key-show", Icon.KEY, texts.get("git.key.show"), model::showKey);
-        Button open = Buttons.of("deploy-key-open", Icon.LINK, texts.get("git.key.open"),
+        Button open = Buttons.of(
+                "deploy-key-open",
+                Icon.LINK,
+                texts.get("git.key.open"),
                 () -> DeployKeys.page(model.git().place()).ifPresent(desktop::browse));
-        open.visibleProperty().bind(model.gitProperty().map(git -> DeployKeys.page(git.place()).isPresent()));
+        open.visibleProperty()
+                .bind(model.gitProperty()
+                        .map(git -> DeployKeys.page(git.place()).isPresent()));
         open.managedProperty().bind(open.visibleProperty());
         CopyArea key = new CopyArea("deploy-key", texts.get("git.key.public"), texts);
         key.setWrap();
@@ -27,7 +32,9 @@ final class KeyCard extends Column {
         key.managedProperty().bind(key.visibleProperty());
         model.test().publicKeyProperty().subscribe(line -> key.show(line, 3));
         Label how = Words.of("", "h-small");
-        how.textProperty().bind(model.gitProperty().map(git -> texts.get(git.key().isBlank() ? "git.key.how" : "git.key.how.own")));
+        how.textProperty()
+                .bind(model.gitProperty()
+                        .map(git -> texts.get(git.key().isBlank() ? "git.key.how" : "git.key.how.own")));
         Card card = new Card(Icon.KEY, texts.get("git.key.title"), how, new HBox(8, show, open), key);
         card.setSpacing(10);
         getChildren().add(card);

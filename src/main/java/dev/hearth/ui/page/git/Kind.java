@@ -22,7 +22,12 @@ enum Kind {
             case "ssh" -> SSH;
             case "https" -> HTTPS;
             case "folder" -> FOLDER;
-            case "" -> place.isEmpty() ? NONE : place.startsWith("ssh://") || place.matches("[^/\\s]+@[^/\\s]+:.*") ? SSH : place.contains("://") ? HTTPS : FOLDER;
+            case "" ->
+                place.isEmpty()
+                        ? NONE
+                        : place.startsWith("ssh://") || place.matches("[^/\\s]+@[^/\\s]+:.*")
+                                ? SSH
+                                : place.contains("://") ? HTTPS : FOLDER;
             default -> NONE;
         };
     }

@@ -36,32 +36,46 @@ final class RepositoryCard extends Column {
         this.texts = texts;
         card = new Card(Icon.GIT, texts.get("git.title"));
         card.setSpacing(9);
-        kind = new ChoiceRow(model.field("git.kind"), model.kind().map(Kind::id), "git.kind", texts, Arrays.stream(Kind.values()).map(Kind::id).toArray(String[]::new));
+        kind = new ChoiceRow(
+                model.field("git.kind"),
+                model.kind().map(Kind::id),
+                "git.kind",
+                texts,
+                Arrays.stream(Kind.values()).map(Kind::id).toArray(String[]::new));
         Label what = Words.of("", "h-muted", "h-small");
         what.textProperty().bind(model.kind().map(some -> texts.get("git.kind.what." + some.id())));
         card.getChildren().addAll(kind, what);
         add(place(), EnumSet.of(Kind.SSH, Kind.HTTPS));
-        PathRow folder = new PathRow(model.field("git.place"), "git.folder", texts, () -> desktop.folder(texts.get("input.git.folder")));
+        PathRow folder = new PathRow(
+                model.field("git.place"), "git.folder", texts, () -> desktop.folder(texts.get("input.git.folder")));
         shownFor(folder, folder.row(), EnumSet.of(Kind.FOLDER));
-        add(new TextRow(model.field("git.branch"), "git.branch", texts, "h-mono").compact(), EnumSet.of(Kind.SSH, Kind.HTTPS));
-        PathRow key = new PathRow(model.field("git.key"), "git.key", texts, () -> desktop.openKey(texts.get("input.git.key")));
+        add(
+                new TextRow(model.field("git.branch"), "git.branch", texts, "h-mono").compact(),
+                EnumSet.of(Kind.SSH, Kind.HTTPS));
+        PathRow key = new PathRow(
+                model.field("git.key"), "git.key", texts, () -> desktop.openKey(texts.get("input.git.key")));
         shownFor(key, key.row(), EnumSet.of(Kind.SSH));
         TextRow passphrase = TextRow.secret(model.field(GitViewModel.PASSPHRASE), GitViewModel.PASSPHRASE, texts);
         // A key that Hearth makes has none.
-        passphrase.visibleProperty().bind(model.gitProperty().map(git -> Kind.of(git) == Kind.SSH && !git.key().isBlank()));
+        passphrase
+                .visibleProperty()
+                .bind(model.gitProperty()
+                        .map(git -> Kind.of(git) == Kind.SSH && !git.key().isBlank()));
         rows.add(passphrase);
         card.getChildren().add(passphrase);
         add(new TextRow(model.field("git.user"), "git.user", texts, "h-mono").compact(), EnumSet.of(Kind.HTTPS));
         add(TextRow.secret(model.field(GitViewModel.TOKEN), GitViewModel.TOKEN, texts), EnumSet.of(Kind.HTTPS));
         KeepTick keep = new KeepTick("git", model.draft(), texts);
-        keep.visibleProperty().bind(model.gitProperty().map(git -> Kind.of(git) == Kind.HTTPS || passphrase.isVisible()));
+        keep.visibleProperty()
+                .bind(model.gitProperty().map(git -> Kind.of(git) == Kind.HTTPS || passphrase.isVisible()));
         card.getChildren().add(keep);
         getChildren().add(card);
     }
 
     private TextRow place() {
         TextRow row = new TextRow(model.field("git.place"), "git.place", texts, "h-mono").compact();
-        // What is typed is taken apart when the field is left. A text field that is still at work on what was pasted takes no other text.
+        // What is typed is taken apart when the field is left. A text field that is still at work on what was pasted
+        // takes no other text.
         row.input().textProperty().addListener((all, was, is) -> {
             if (is.length() > was.length() + 1 && GitViewModel.hasLogin(is)) {
                 UiThread.later(model::takeApart);
@@ -85,7 +99,10 @@ final class RepositoryCard extends Column {
     }
 
     void focusFirst() {
-        kind.lookupAll(".toggle-button").stream().filter(pill -> pill instanceof ToggleButton button && button.isSelected()).findFirst().ifPresent(Node::requestFocus);
+        kind.lookupAll(".toggle-button").stream()
+                .filter(pill -> pill instanceof ToggleButton button && button.isSelected())
+                .findFirst()
+                .ifPresent(Node::requestFocus);
     }
 
     private static boolean seen(Node row) {

@@ -59,7 +59,10 @@ final class TestCard extends Column {
     }
 
     void tick() {
-        age.setText(told.getValue().heads().map(heads -> texts.get("rehearsal.age", Map.of("age", Age.of(heads.at(), clock.instant(), texts)))).orElse(""));
+        age.setText(told.getValue()
+                .heads()
+                .map(heads -> texts.get("rehearsal.age", Map.of("age", Age.of(heads.at(), clock.instant(), texts))))
+                .orElse(""));
     }
 
     /** What it does is true at once. */
@@ -73,13 +76,25 @@ final class TestCard extends Column {
         State state = told.getValue();
         result.getChildren().clear();
         switch (state.phase()) {
-            case NOT_RUN, READING_KEY -> say(Icon.NOT_CHECKED, "h-muted",
-                    texts.get(page.kind().getValue() == Kind.FOLDER ? "git.test.not-run.folder" : "git.test.not-run"));
+            case NOT_RUN, READING_KEY ->
+                say(
+                        Icon.NOT_CHECKED,
+                        "h-muted",
+                        texts.get(
+                                page.kind().getValue() == Kind.FOLDER
+                                        ? "git.test.not-run.folder"
+                                        : "git.test.not-run"));
             case TESTING -> say(Icon.RUNNING, "h-running", texts.get("git.test.running"));
-            case REACHED -> say(model.current() ? Icon.OK : Icon.STALE, model.current() ? "h-done" : "h-warn",
-                    texts.get(model.current() ? "git.test.reached" : "git.test.stale"));
-            case FAILED -> say(model.current() ? Icon.ERROR : Icon.STALE, model.current() ? "h-failed" : "h-warn",
-                    texts.get(model.current() ? "git.test.failed" : "git.test.stale"));
+            case REACHED ->
+                say(
+                        model.current() ? Icon.OK : Icon.STALE,
+                        model.current() ? "h-done" : "h-warn",
+                        texts.get(model.current() ? "git.test.reached" : "git.test.stale"));
+            case FAILED ->
+                say(
+                        model.current() ? Icon.ERROR : Icon.STALE,
+                        model.current() ? "h-failed" : "h-warn",
+                        texts.get(model.current() ? "git.test.failed" : "git.test.stale"));
         }
         state.heads().ifPresent(this::standing);
         state.problem().ifPresent(problem -> {
@@ -92,13 +107,29 @@ final class TestCard extends Column {
     }
 
     private void standing(Heads heads) {
-        String key = "git.standing." + heads.standing(page.cluster()).name().toLowerCase(Locale.ROOT).replace('_', '-');
+        String key = "git.standing."
+                + heads.standing(page.cluster()).name().toLowerCase(Locale.ROOT).replace('_', '-');
         boolean theirs = heads.theirs(page.cluster());
-        Map<String, String> values = Map.of("branch", heads.branch(), "count", String.valueOf(heads.files().size()),
-                "files", Heads.some(heads.files()), "owner", heads.writtenFor().orElse(""));
-        result.getChildren().add(new Fact(theirs ? Icon.WARNING : Icon.INFO, theirs ? "h-warn" : "h-muted", texts.get(key, values)));
+        Map<String, String> values = Map.of(
+                "branch",
+                heads.branch(),
+                "count",
+                String.valueOf(heads.files().size()),
+                "files",
+                Heads.some(heads.files()),
+                "owner",
+                heads.writtenFor().orElse(""));
+        result.getChildren()
+                .add(new Fact(
+                        theirs ? Icon.WARNING : Icon.INFO, theirs ? "h-warn" : "h-muted", texts.get(key, values)));
         if (!heads.heads().isEmpty()) {
-            result.getChildren().add(new Fact(Icon.GIT, "h-muted", texts.get("git.branches", Map.of("branches", Heads.some(heads.heads().keySet())))));
+            result.getChildren()
+                    .add(new Fact(
+                            Icon.GIT,
+                            "h-muted",
+                            texts.get(
+                                    "git.branches",
+                                    Map.of("branches", Heads.some(heads.heads().keySet())))));
         }
         if (theirs && model.current()) {
             result.getChildren().addAll(Words.of(texts.get("git.choice"), "h-strong"), choices());
@@ -107,12 +138,20 @@ final class TestCard extends Column {
 
     /** A folder's branch is not chosen: there, only another folder helps. */
     private HBox choices() {
-        Button other = Buttons.says(Buttons.of("git-choice-other", Icon.WOULD_CHANGE, texts.get("git.choice.other"), () -> {
-            page.useAnother();
-            another.run();
-        }), texts.get("help.git-choice-other"));
-        Button own = Buttons.says(Buttons.of("git-choice-branch", Icon.GIT, texts.get("git.choice.branch", Map.of("branch", model.own())),
-                page::useOwnBranch, Styles.ACCENT), texts.get("help.git-choice-branch"));
+        Button other = Buttons.says(
+                Buttons.of("git-choice-other", Icon.WOULD_CHANGE, texts.get("git.choice.other"), () -> {
+                    page.useAnother();
+                    another.run();
+                }),
+                texts.get("help.git-choice-other"));
+        Button own = Buttons.says(
+                Buttons.of(
+                        "git-choice-branch",
+                        Icon.GIT,
+                        texts.get("git.choice.branch", Map.of("branch", model.own())),
+                        page::useOwnBranch,
+                        Styles.ACCENT),
+                texts.get("help.git-choice-branch"));
         return page.kind().getValue() == Kind.FOLDER ? new HBox(8, other) : new HBox(8, own, other);
     }
 

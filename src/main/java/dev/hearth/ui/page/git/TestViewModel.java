@@ -61,18 +61,29 @@ public final class TestViewModel {
     /** What would be tested now; empty for no repository, and while what is entered cannot be read. */
     public Optional<Asked> wanted() {
         ClusterDraft draft = context.draft().get();
-        ClusterDraft alone = draft.withPlatform(ClusterDraft.Platform.empty().withGit(draft.platform().git()));
-        return ClusterDrafts.platform(alone).map(PlatformSpec::git).filter(target -> !(target instanceof GitTarget.None))
-                .map(target -> new Asked(target, context.bench().secrets().find(SecretRef.gitToken()), context.bench().secrets().find(SecretRef.gitKeyPassphrase())));
+        ClusterDraft alone = draft.withPlatform(
+                ClusterDraft.Platform.empty().withGit(draft.platform().git()));
+        return ClusterDrafts.platform(alone)
+                .map(PlatformSpec::git)
+                .filter(target -> !(target instanceof GitTarget.None))
+                .map(target -> new Asked(
+                        target,
+                        context.bench().secrets().find(SecretRef.gitToken()),
+                        context.bench().secrets().find(SecretRef.gitKeyPassphrase())));
     }
 
     /** Whether the last result is about what is entered now. */
     public boolean current() {
         Phase phase = state.get().phase();
-        return (phase == Phase.REACHED || phase == Phase.FAILED) && state.get().of().isPresent() && state.get().of().equals(wanted());
+        return (phase == Phase.REACHED || phase == Phase.FAILED)
+                && state.get().of().isPresent()
+                && state.get().of().equals(wanted());
     }
 
-    /** Asks the host who it is, the user whether that is right, and the repository for its branches and whether it may be written to. */
+    /**
+     * Asks the host who it is, the user whether that is right, and the repository for its branches and whether it may
+     * be written to.
+     */
     void run() {
         run(() -> {});
     }
@@ -102,14 +113,20 @@ public final class TestViewModel {
 
     private void look(Asked asked, Work work) {
         Map<SshAccess, String> hosts = asked.target() instanceof GitTarget.Ssh ssh
-                ? Map.of(new SshAccess(ssh.host(), ssh.port(), ssh.user(), new SshAccess.Login.Agent(), null, null), ssh.host()) : Map.of();
-        keys.ask(hosts, work, trusted -> work.run(() -> {
-            if (trusted) {
-                heads(asked, work);
-            } else {
-                refused(hosts.keySet().iterator().next(), asked, work);
-            }
-        }));
+                ? Map.of(
+                        new SshAccess(ssh.host(), ssh.port(), ssh.user(), new SshAccess.Login.Agent(), null, null),
+                        ssh.host())
+                : Map.of();
+        keys.ask(
+                hosts,
+                work,
+                trusted -> work.run(() -> {
+                    if (trusted) {
+                        heads(asked, work);
+                    } else {
+                        refused(hosts.keySet().iterator().next(), asked, work);
+                    }
+                }));
     }
 
     private void heads(Asked asked, Work work) {
@@ -120,23 +137,42 @@ public final class TestViewModel {
             remote.mayWrite();
             TreeMap<String, String> heads = new TreeMap<>(seen.heads());
             TreeSet<String> files = new TreeSet<>(seen.files().keySet());
-            work.tell(() -> end(new State(Phase.REACHED, Optional.of(asked), Optional.of(new Heads(branch, Collections.unmodifiableSortedMap(heads),
-                    Collections.unmodifiableSortedSet(files), GitRecord.cluster(seen.files()), context.clock().instant())), Optional.empty())));
+            work.tell(() -> end(new State(
+                    Phase.REACHED,
+                    Optional.of(asked),
+                    Optional.of(new Heads(
+                            branch,
+                            Collections.unmodifiableSortedMap(heads),
+                            Collections.unmodifiableSortedSet(files),
+                            GitRecord.cluster(seen.files()),
+                            context.clock().instant())),
+                    Optional.empty())));
         } catch (ProblemException e) {
-            work.tell(() -> end(new State(Phase.FAILED, Optional.of(asked), Optional.empty(), Optional.of(e.problem()))));
+            work.tell(
+                    () -> end(new State(Phase.FAILED, Optional.of(asked), Optional.empty(), Optional.of(e.problem()))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Who refuses a key that is another one than before is told what that means; a host that was never seen is only not asked. */
+    /**
+     * Who refuses a key that is another one than before is told what that means; a host that was never seen is only not
+     * asked.
+     */
     private void refused(SshAccess host, Asked asked, Work work) {
         Optional<Problem> problem = Optional.empty();
         try {
             HostKey shown = context.bench().hosts().hostKey(host);
             if (shown.trust() == HostKey.Trust.CHANGED) {
-                problem = Optional.of(Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED,
-                        Map.of("host", host.host(), "found", shown.fingerprint(), "pinned", String.join(", ", shown.pinned()))));
+                problem = Optional.of(Problem.blocking(
+                        ProblemCode.GIT_HOST_KEY_CHANGED,
+                        Map.of(
+                                "host",
+                                host.host(),
+                                "found",
+                                shown.fingerprint(),
+                                "pinned",
+                                String.join(", ", shown.pinned()))));
             }
         } catch (ProblemException e) {
             problem = Optional.of(e.problem());
@@ -144,7 +180,9 @@ public final class TestViewModel {
             Thread.currentThread().interrupt();
             return;
         }
-        State found = problem.isPresent() ? new State(Phase.FAILED, Optional.of(asked), Optional.empty(), problem) : State.none();
+        State found = problem.isPresent()
+                ? new State(Phase.FAILED, Optional.of(asked), Optional.empty(), problem)
+                : State.none();
         work.tell(() -> end(found));
     }
 
@@ -156,12 +194,17 @@ public final class TestViewModel {
                 end(State.none());
             });
         } catch (ProblemException e) {
-            work.tell(() -> end(new State(Phase.FAILED, Optional.of(asked), Optional.empty(), Optional.of(e.problem()))));
+            work.tell(
+                    () -> end(new State(Phase.FAILED, Optional.of(asked), Optional.empty(), Optional.of(e.problem()))));
         }
     }
 
     private GitRemote open(Asked asked) throws ProblemException {
-        return context.bench().git().open(asked.target(), context.bench().clusters().folder(context.draft().get().name()));
+        return context.bench()
+                .git()
+                .open(
+                        asked.target(),
+                        context.bench().clusters().folder(context.draft().get().name()));
     }
 
     /** A folder has no remote branch of its own to choose. */
@@ -205,15 +248,25 @@ public final class TestViewModel {
             return List.of();
         }
         Optional<Problem> failed = state.get().problem().map(this::placed);
-        return failed.or(() -> state.get().heads().filter(heads -> heads.theirs(cluster())).map(this::foreign)).stream().toList();
+        return failed
+                .or(() -> state.get()
+                        .heads()
+                        .filter(heads -> heads.theirs(cluster()))
+                        .map(this::foreign))
+                .stream()
+                .toList();
     }
 
     /** Told before the run comes to it: nothing of it is decided without the user. */
     private Problem foreign(Heads heads) {
         Kind kind = Kind.of(context.draft().get().platform().git());
         String found = Heads.some(heads.files().isEmpty() ? heads.heads().keySet() : heads.files());
-        Problem problem = Problem.blocking(ProblemCode.GIT_FOREIGN, Map.of("branch", heads.branch(), "found", found, "own", own()));
-        return (heads.standing(cluster()) == Heads.Standing.ANOTHER ? problem.with("code", "another").with("owner", heads.writtenFor().orElseThrow()) : problem)
+        Problem problem = Problem.blocking(
+                ProblemCode.GIT_FOREIGN, Map.of("branch", heads.branch(), "found", found, "own", own()));
+        return (heads.standing(cluster()) == Heads.Standing.ANOTHER
+                        ? problem.with("code", "another")
+                                .with("owner", heads.writtenFor().orElseThrow())
+                        : problem)
                 .at(Field.of(kind == Kind.FOLDER ? "git.place" : "git.branch"));
     }
 
@@ -227,7 +280,9 @@ public final class TestViewModel {
     }
 
     private Problem placed(Problem problem) {
-        return problem.ofTrial().at(Field.of(GitFields.of(problem.code(), Kind.of(context.draft().get().platform().git()))));
+        return problem.ofTrial()
+                .at(Field.of(GitFields.of(
+                        problem.code(), Kind.of(context.draft().get().platform().git()))));
     }
 
     void tell() {

@@ -55,7 +55,10 @@ final class ConflictsCard extends Column {
 
     /** The rows are made anew; who has the focus keeps it, also when a key took back what was ticked. */
     private void show() {
-        Optional<String> focused = machines.keySet().stream().filter(Node::isFocused).map(Node::getId).findFirst();
+        Optional<String> focused = machines.keySet().stream()
+                .filter(Node::isFocused)
+                .map(Node::getId)
+                .findFirst();
         rows();
         focused.map(id -> lookup("#" + id)).ifPresent(Node::requestFocus);
     }
@@ -69,7 +72,11 @@ final class ConflictsCard extends Column {
         }
         for (Conflict conflict : conflicts) {
             boolean blocks = conflict.code() != ConflictCode.POOL_TOO_SMALL;
-            rows.getChildren().add(row(blocks ? Icon.ERROR : Icon.WARNING, blocks ? "h-failed" : "h-warn", words.conflict(conflict)));
+            rows.getChildren()
+                    .add(row(
+                            blocks ? Icon.ERROR : Icon.WARNING,
+                            blocks ? "h-failed" : "h-warn",
+                            words.conflict(conflict)));
         }
         model.look().busyProperty().get().forEach(some -> rows.getChildren().add(busy(some)));
         boolean busy = model.look().busyProperty().get().stream().anyMatch(some -> !some.mine());
@@ -85,7 +92,8 @@ final class ConflictsCard extends Column {
     /** Somebody answers at planned addresses; it may be a machine of the user's that will be gone. */
     private Node busy(LookViewModel.Busy some) {
         String said = texts.get("network.busy", Map.of("owner", words.kind(some.owner())));
-        VBox all = new Column(4, row(some.mine() ? Icon.INFO : Icon.WARNING, some.mine() ? "h-running" : "h-warn", said));
+        VBox all =
+                new Column(4, row(some.mine() ? Icon.INFO : Icon.WARNING, some.mine() ? "h-running" : "h-warn", said));
         some.by().forEach(one -> all.getChildren().add(indented(mine(some, one, said))));
         return all;
     }
@@ -114,13 +122,21 @@ final class ConflictsCard extends Column {
         if (model.plan().filter(plan -> plan.lan().dhcp() == null).isPresent()) {
             return Optional.of(texts.get("network.router.unknown"));
         }
-        return model.plan().flatMap(plan -> DhcpAdvice.of(plan).map(advice -> texts.get("network.router." + change(plan, advice),
-                Map.of("first", advice.enter().first().toString(), "last", advice.enter().last().toString()))));
+        return model.plan()
+                .flatMap(plan -> DhcpAdvice.of(plan)
+                        .map(advice -> texts.get(
+                                "network.router." + change(plan, advice),
+                                Map.of(
+                                        "first",
+                                        advice.enter().first().toString(),
+                                        "last",
+                                        advice.enter().last().toString()))));
     }
 
     /** A node may stay in the range where its address is reserved; the shared address and the pool may not. */
     private String change(AddressPlan plan, DhcpAdvice advice) {
-        boolean nodes = model.conflicts().getValue().isEmpty() && plan.lan().nodes().values().stream().anyMatch(advice.present()::contains);
+        boolean nodes = model.conflicts().getValue().isEmpty()
+                && plan.lan().nodes().values().stream().anyMatch(advice.present()::contains);
         return !advice.changes() ? "keep" : nodes ? "nodes" : "change";
     }
 

@@ -19,6 +19,9 @@ final class Example {
         Optional<AddressRange> holds = key.equals("network.traefik") ? claims.of(Owner.TRAEFIK) : Optional.empty();
         String network = claims.subnet().network().toString();
         return holds.map(range -> range.first().toString())
-                .orElse(claims.subnet().prefix() > PREFIX ? usual : usual.replace(USUAL, network.substring(0, network.lastIndexOf('.') + 1)));
+                .orElse(
+                        claims.subnet().prefix() > PREFIX
+                                ? usual
+                                : usual.replace(USUAL, network.substring(0, network.lastIndexOf('.') + 1)));
     }
 }

@@ -45,7 +45,9 @@ enum LeaseClue {
         }
         int outside = seen.leasesOutside(range).size();
         List<LeaseClue> clues = new ArrayList<>();
-        boolean desktop = Optional.ofNullable(seen.leases().get(Occupancy.DESKTOP)).filter(lease -> range.contains(lease.address())).isPresent();
+        boolean desktop = Optional.ofNullable(seen.leases().get(Occupancy.DESKTOP))
+                .filter(lease -> range.contains(lease.address()))
+                .isPresent();
         if (desktop) {
             clues.add(DESKTOP);
         }
@@ -65,7 +67,10 @@ enum LeaseClue {
     }
 
     static Set<Ipv4> servers(Occupancy seen) {
-        return seen.leases().values().stream().map(Lease::server).flatMap(Optional::stream).collect(Collectors.toCollection(TreeSet::new));
+        return seen.leases().values().stream()
+                .map(Lease::server)
+                .flatMap(Optional::stream)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     Icon icon() {

@@ -25,8 +25,16 @@ final class LegendView extends FlowPane {
     /** Of one entry, in pixels. */
     private static final double ENTRY = 152;
 
-    private static final List<Kind> KINDS =
-            List.of(Kind.VIP, Kind.POOL, Kind.TRAEFIK, Kind.NODE, Kind.DHCP, Kind.RESERVED, Kind.GATEWAY, Kind.DNS, Kind.DESKTOP);
+    private static final List<Kind> KINDS = List.of(
+            Kind.VIP,
+            Kind.POOL,
+            Kind.TRAEFIK,
+            Kind.NODE,
+            Kind.DHCP,
+            Kind.RESERVED,
+            Kind.GATEWAY,
+            Kind.DNS,
+            Kind.DESKTOP);
 
     private final Texts texts;
 
@@ -43,14 +51,27 @@ final class LegendView extends FlowPane {
         getChildren().clear();
         claims.ifPresent(some -> {
             for (Kind kind : KINDS) {
-                List<AddressRange> ranges = some.list().stream().filter(claim -> claim.owner().kind() == kind)
-                        .map(claim -> claim.addresses()).sorted(Comparator.comparing(AddressRange::first)).toList();
+                List<AddressRange> ranges = some.list().stream()
+                        .filter(claim -> claim.owner().kind() == kind)
+                        .map(claim -> claim.addresses())
+                        .sorted(Comparator.comparing(AddressRange::first))
+                        .toList();
                 if (!ranges.isEmpty()) {
                     getChildren().add(row(kind.id(), texts.get("legend." + kind.id()), shorten(some.subnet(), ranges)));
                 }
             }
-            some.subnet().broadcast().ifPresent(broadcast -> getChildren().add(row("network", texts.get("legend.network"),
-                    shorten(some.subnet(), List.of(AddressRange.single(some.subnet().first()), AddressRange.single(broadcast))))));
+            some.subnet()
+                    .broadcast()
+                    .ifPresent(broadcast -> getChildren()
+                            .add(row(
+                                    "network",
+                                    texts.get("legend.network"),
+                                    shorten(
+                                            some.subnet(),
+                                            List.of(
+                                                    AddressRange.single(
+                                                            some.subnet().first()),
+                                                    AddressRange.single(broadcast))))));
             if (conflicts) {
                 getChildren().add(row("conflict", texts.get("legend.conflict"), ""));
             }
@@ -80,13 +101,20 @@ final class LegendView extends FlowPane {
         if (ranges.size() > 3) {
             return texts.get("legend.count", Map.of("count", String.valueOf(ranges.size())));
         }
-        return String.join(" ", ranges.stream().map(range -> range.size() == 1
-                ? tail(subnet, range.first().toString()) : tail(subnet, range.first().toString()) + "–" + tail(subnet, range.last().toString())).toList());
+        return String.join(
+                " ",
+                ranges.stream()
+                        .map(range -> range.size() == 1
+                                ? tail(subnet, range.first().toString())
+                                : tail(subnet, range.first().toString()) + "–"
+                                        + tail(subnet, range.last().toString()))
+                        .toList());
     }
 
     private static String tail(Cidr subnet, String address) {
         String[] parts = address.split("\\.", -1);
-        return !subnet.contains(Ipv4.of(address)) ? address
+        return !subnet.contains(Ipv4.of(address))
+                ? address
                 : subnet.prefix() >= 24 ? "." + parts[3] : "." + parts[2] + "." + parts[3];
     }
 }

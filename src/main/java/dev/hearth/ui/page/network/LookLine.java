@@ -59,10 +59,16 @@ final class LookLine extends HBox {
     void tick() {
         LookViewModel.State state = told.getValue();
         String count = String.valueOf(model.seen().getValue().sightings().size());
-        said.setText(state.looking()
-                ? texts.get(state.done() < state.of() ? "look.looking" : "look.asking",
-                Map.of("done", String.valueOf(state.done()), "of", String.valueOf(state.of())))
-                : state.last().map(at -> looked(at, count)).orElse(
-                        count.equals("0") ? texts.get("look.never") : texts.get("look.nodes", Map.of("count", count))));
+        said.setText(
+                state.looking()
+                        ? texts.get(
+                                state.done() < state.of() ? "look.looking" : "look.asking",
+                                Map.of("done", String.valueOf(state.done()), "of", String.valueOf(state.of())))
+                        : state.last()
+                                .map(at -> looked(at, count))
+                                .orElse(
+                                        count.equals("0")
+                                                ? texts.get("look.never")
+                                                : texts.get("look.nodes", Map.of("count", count))));
     }
 }

@@ -30,11 +30,12 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Looks who is on the LAN, as often as the user wants, and tells which planned addresses somebody has already. Who says that such a
- * machine is theirs is believed, and that is kept with the plan.
+ * Looks who is on the LAN, as often as the user wants, and tells which planned addresses somebody has already. Who says
+ * that such a machine is theirs is believed, and that is kept with the plan.
  */
 public final class LookViewModel {
-    private static final Map<Owner, String> PLANNED = Map.of(Owner.VIP, "network.vip", Owner.POOL, "network.pool", Owner.TRAEFIK, "network.traefik");
+    private static final Map<Owner, String> PLANNED =
+            Map.of(Owner.VIP, "network.vip", Owner.POOL, "network.pool", Owner.TRAEFIK, "network.traefik");
     private static final List<Owner> ORDER = List.of(Owner.VIP, Owner.TRAEFIK, Owner.POOL);
 
     private final PageContext context;
@@ -79,7 +80,11 @@ public final class LookViewModel {
 
         /** As a fact: addresses of others with what is known of who has them. */
         String found() {
-            return by.stream().filter(one -> !own.contains(one.address())).map(one -> (one.address() + " " + one.mac() + " " + one.name()).strip().replaceAll(" +", " "))
+            return by.stream()
+                    .filter(one -> !own.contains(one.address()))
+                    .map(one -> (one.address() + " " + one.mac() + " " + one.name())
+                            .strip()
+                            .replaceAll(" +", " "))
                     .collect(Collectors.joining(", "));
         }
     }
@@ -128,7 +133,9 @@ public final class LookViewModel {
     }
 
     private void findVendors(Occupancy seen) {
-        Set<String> macs = seen.sightings().values().stream().map(Sighting::mac).filter(mac -> !mac.isEmpty() && !vendors.get().containsKey(mac))
+        Set<String> macs = seen.sightings().values().stream()
+                .map(Sighting::mac)
+                .filter(mac -> !mac.isEmpty() && !vendors.get().containsKey(mac))
                 .collect(Collectors.toSet());
         if (!macs.isEmpty()) {
             context.background().execute(() -> {
@@ -144,7 +151,9 @@ public final class LookViewModel {
 
     /** Whether the subnet is too large to ask all of it. */
     boolean partly() {
-        return claims.getValue().filter(some -> !SweepTargets.all(some.subnet())).isPresent();
+        return claims.getValue()
+                .filter(some -> !SweepTargets.all(some.subnet()))
+                .isPresent();
     }
 
     /** Looks, or stops looking; what was seen before stays then. */
@@ -152,7 +161,10 @@ public final class LookViewModel {
         if (state.get().looking()) {
             stop();
         } else {
-            claims.getValue().map(SweepTargets::of).filter(targets -> !targets.isEmpty()).ifPresent(this::look);
+            claims.getValue()
+                    .map(SweepTargets::of)
+                    .filter(targets -> !targets.isEmpty())
+                    .ifPresent(this::look);
         }
     }
 
@@ -169,7 +181,9 @@ public final class LookViewModel {
         state.set(new State(0, targets.size(), before));
         List<NodeSpec> nodes = ClusterDrafts.nodes(model.get());
         look.ask(() -> {
-            Occupancy found = context.bench().sweep().look(targets, nodes, done -> context.ui().execute(() -> went(done)));
+            Occupancy found = context.bench()
+                    .sweep()
+                    .look(targets, nodes, done -> context.ui().execute(() -> went(done)));
             return new Looked(targets, found);
         });
     }
@@ -188,51 +202,81 @@ public final class LookViewModel {
 
     private record Looked(List<Ipv4> targets, Occupancy found) {}
 
-    /** The user says that this machine is theirs, so that neither the checks nor the build stop for it; or takes that back. */
+    /**
+     * The user says that this machine is theirs, so that neither the checks nor the build stop for it; or takes that
+     * back.
+     */
     public void mine(Sighting one, boolean wanted) {
-        history.step(() -> model.edit(draft -> draft.withDecisions(draft.decisions().accept(List.of(Decisions.own(one.address())), wanted))));
+        history.step(() -> model.edit(draft ->
+                draft.withDecisions(draft.decisions().accept(List.of(Decisions.own(one.address())), wanted))));
     }
 
     private void judge() {
         List<Busy> found = new ArrayList<>();
-        claims.getValue().ifPresent(all -> ORDER.forEach(owner -> busy(all, owner).ifPresent(found::add)));
+        claims.getValue()
+                .ifPresent(all -> ORDER.forEach(owner -> busy(all, owner).ifPresent(found::add)));
         busy.set(List.copyOf(found));
-        model.tell("look", found.stream().filter(some -> !some.mine()).map(LookViewModel::problem).toList());
+        model.tell(
+                "look",
+                found.stream()
+                        .filter(some -> !some.mine())
+                        .map(LookViewModel::problem)
+                        .toList());
     }
 
     /** Addresses of machines that are neither nodes nor called the user's. */
     List<Ipv4> strangers() {
         Set<String> ours = claims.getValue().map(this::ours).orElse(Set.of());
         return model.seenProperty().get().sightings().values().stream()
-                .filter(one -> !ours.contains(one.mac()) && !model.get().decisions().owns(one.address())).map(Sighting::address).toList();
+                .filter(one ->
+                        !ours.contains(one.mac()) && !model.get().decisions().owns(one.address()))
+                .map(Sighting::address)
+                .toList();
     }
 
     /** The nodes' own MACs. */
     private Set<String> ours(Claims all) {
-        return all.list().stream().filter(claim -> claim.owner().kind() == Owner.Kind.NODE)
-                .flatMap(claim -> model.seenProperty().get().at(claim.addresses().first()).stream()).map(Sighting::mac).filter(mac -> !mac.isEmpty())
-                        .collect(Collectors.toSet());
+        return all.list().stream()
+                .filter(claim -> claim.owner().kind() == Owner.Kind.NODE)
+                .flatMap(
+                        claim -> model.seenProperty().get().at(claim.addresses().first()).stream())
+                .map(Sighting::mac)
+                .filter(mac -> !mac.isEmpty())
+                .collect(Collectors.toSet());
     }
 
     private Optional<Busy> busy(Claims all, Owner owner) {
         Occupancy seen = model.seenProperty().get();
         Set<String> ours = ours(all);
-        // A machine of another name on the map is an overlap, which is said already; one with a node's own MAC is our cluster.
+        // A machine of another name on the map is an overlap, which is said already; one with a node's own MAC is our
+        // cluster.
         List<Sighting> by = all.of(owner).map(seen::in).orElse(List.of()).stream()
-                .filter(one -> !ours.contains(one.mac()) && all.list().stream()
-                        .noneMatch(claim -> other(claim.owner(), owner) && claim.addresses().contains(one.address())))
+                .filter(one -> !ours.contains(one.mac())
+                        && all.list().stream()
+                                .noneMatch(claim -> other(claim.owner(), owner)
+                                        && claim.addresses().contains(one.address())))
                 .toList();
-        return by.isEmpty() ? Optional.empty() : Optional.of(new Busy(owner, by,
-                by.stream().filter(one -> model.get().decisions().owns(one.address())).map(Sighting::address).collect(Collectors.toSet())));
+        return by.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Busy(
+                        owner,
+                        by,
+                        by.stream()
+                                .filter(one -> model.get().decisions().owns(one.address()))
+                                .map(Sighting::address)
+                                .collect(Collectors.toSet())));
     }
 
     private static boolean other(Owner claimed, Owner owner) {
-        return (claimed.kind() != Owner.Kind.DHCP && !PLANNED.containsKey(claimed)) || (owner.equals(Owner.POOL) && claimed.equals(Owner.TRAEFIK));
+        return (claimed.kind() != Owner.Kind.DHCP && !PLANNED.containsKey(claimed))
+                || (owner.equals(Owner.POOL) && claimed.equals(Owner.TRAEFIK));
     }
 
     private static Problem problem(Busy some) {
         boolean vip = some.owner().equals(Owner.VIP);
-        return Problem.warning(vip ? ProblemCode.PREFLIGHT_VIP_TAKEN : ProblemCode.PREFLIGHT_POOL_TAKEN, Map.of("found", some.found()))
+        return Problem.warning(
+                        vip ? ProblemCode.PREFLIGHT_VIP_TAKEN : ProblemCode.PREFLIGHT_POOL_TAKEN,
+                        Map.of("found", some.found()))
                 .at(Field.of(PLANNED.getOrDefault(some.owner(), "network.pool")));
     }
 }

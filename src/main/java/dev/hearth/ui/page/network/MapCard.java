@@ -57,8 +57,10 @@ final class MapCard extends Column {
         map.minHeightProperty().bind(map.widthProperty().map(width -> Math.clamp(width.doubleValue() - 30, 240, 320)));
         Label under = Words.of("", "h-small", "h-muted");
         under.setId("map-cursor");
-        under.textProperty().bind(Bindings.when(map.descriptionProperty().isEmpty())
-                .then(texts.get("map.hint")).otherwise(map.descriptionProperty()));
+        under.textProperty()
+                .bind(Bindings.when(map.descriptionProperty().isEmpty())
+                        .then(texts.get("map.hint"))
+                        .otherwise(map.descriptionProperty()));
         // The hint keeps its room, so that nothing moves when it gives way to an address.
         Label room = Words.of(texts.get("map.hint"), "h-small");
         room.setVisible(false);
@@ -81,7 +83,12 @@ final class MapCard extends Column {
             part.visibleProperty().bind(table.visibleProperty().not());
             part.managedProperty().bind(part.visibleProperty());
         }
-        Pills faces = new Pills("map-as", texts.get("map.as"), List.of("map", "table"), List.of(texts.get("map.as.map"), texts.get("map.as.table"))).small();
+        Pills faces = new Pills(
+                        "map-as",
+                        texts.get("map.as"),
+                        List.of("map", "table"),
+                        List.of(texts.get("map.as.map"), texts.get("map.as.table")))
+                .small();
         faces.onChosen(at -> {
             tabular = at == 1;
             show(model.claimsProperty().get());
@@ -90,7 +97,9 @@ final class MapCard extends Column {
         VBox.setVgrow(card, Priority.ALWAYS);
         getChildren().add(card);
         model.claimsProperty().addListener((all, was, is) -> show(is));
-        model.look().seen().addListener((all, was, is) -> show(model.claimsProperty().get()));
+        model.look()
+                .seen()
+                .addListener((all, was, is) -> show(model.claimsProperty().get()));
         model.look().vendorsProperty().addListener((all, was, is) -> tick());
         show(model.claimsProperty().get());
     }
@@ -121,8 +130,10 @@ final class MapCard extends Column {
         Set<Ipv4> seen = who.sightings().keySet();
         map.show(claims, seen);
         legend.show(claims, !model.conflicts().getValue().isEmpty(), !seen.isEmpty());
-        card.title().setText(claims.map(some -> texts.get("map.title", Map.of("subnet", some.subnet().toString())))
-                .orElse(texts.get("map.title.none")));
+        card.title()
+                .setText(claims.map(some -> texts.get(
+                                "map.title", Map.of("subnet", some.subnet().toString())))
+                        .orElse(texts.get("map.title.none")));
         boolean tooLarge = claims.isPresent() && claims.get().subnet().prefix() < AddressMap.LARGEST;
         instead.setText(claims.isEmpty() ? texts.get("map.none") : tooLarge ? texts.get("map.large") : "");
         map.setVisible(instead.getText().isEmpty() && !tabular);

@@ -24,7 +24,10 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import org.jspecify.annotations.Nullable;
 
-/** The map for whoever reads rather than sees: addresses that follow each other and are alike, a row each; and one for each machine that answers. */
+/**
+ * The map for whoever reads rather than sees: addresses that follow each other and are alike, a row each; and one for
+ * each machine that answers.
+ */
 final class MapTable extends TableView<AddressMap.Run> {
     private final Texts texts;
     private final OwnerWords words;
@@ -47,7 +50,8 @@ final class MapTable extends TableView<AddressMap.Run> {
     void show(AddressMap shown, Occupancy who) {
         map = shown;
         seen = who;
-        List<AddressMap.Run> rows = shown.runs().stream().flatMap(run -> apart(shown, run)).toList();
+        List<AddressMap.Run> rows =
+                shown.runs().stream().flatMap(run -> apart(shown, run)).toList();
         if (!getItems().equals(rows)) {
             getItems().setAll(rows);
         }
@@ -56,7 +60,8 @@ final class MapTable extends TableView<AddressMap.Run> {
     }
 
     private Stream<AddressMap.Run> apart(AddressMap shown, AddressMap.Run run) {
-        AddressRange range = new AddressRange(shown.address(run.start()), shown.address(run.start() + run.length() - 1));
+        AddressRange range =
+                new AddressRange(shown.address(run.start()), shown.address(run.start() + run.length() - 1));
         List<AddressMap.Run> parts = new ArrayList<>();
         int start = run.start();
         for (Sighting one : seen.in(range)) {
@@ -68,7 +73,10 @@ final class MapTable extends TableView<AddressMap.Run> {
             start = cell + 1;
         }
         int end = run.start() + run.length();
-        return start == end ? parts.stream() : Stream.concat(parts.stream(), Stream.of(new AddressMap.Run(start, end - start, run.owner(), run.conflict())));
+        return start == end
+                ? parts.stream()
+                : Stream.concat(
+                        parts.stream(), Stream.of(new AddressMap.Run(start, end - start, run.owner(), run.conflict())));
     }
 
     private Optional<Sighting> answer(AddressMap.Run run) {
@@ -83,7 +91,9 @@ final class MapTable extends TableView<AddressMap.Run> {
         String first = map.address(run.start()).toString();
         String last = map.address(run.start() + run.length() - 1).toString();
         int same = 0;
-        for (int dot = first.indexOf('.'); dot >= 0 && last.startsWith(first.substring(0, dot + 1)); dot = first.indexOf('.', dot + 1)) {
+        for (int dot = first.indexOf('.');
+                dot >= 0 && last.startsWith(first.substring(0, dot + 1));
+                dot = first.indexOf('.', dot + 1)) {
             same = dot;
         }
         return run.length() == 1 ? first : first + "–" + last.substring(same);
@@ -92,14 +102,20 @@ final class MapTable extends TableView<AddressMap.Run> {
     /** All that are in each other's way, or the one that it is with its name. */
     private String owners(AddressMap.Run run) {
         if (run.conflict() && map != null) {
-            return texts.get("map.table.conflict", Map.of("owners", map.owners(run.start()).stream().map(this::owner).collect(Collectors.joining(", "))));
+            return texts.get(
+                    "map.table.conflict",
+                    Map.of(
+                            "owners",
+                            map.owners(run.start()).stream().map(this::owner).collect(Collectors.joining(", "))));
         }
         return run.owner().map(this::owner).orElseGet(() -> words.nobodys(answer(run)));
     }
 
     /** Also what has no room in its cell. */
     private String whole(AddressMap.Run run, String cell) {
-        return answer(run).map(one -> words.cell(one.address(), map == null ? List.of() : map.owners(run.start()))).orElse(cell);
+        return answer(run)
+                .map(one -> words.cell(one.address(), map == null ? List.of() : map.owners(run.start())))
+                .orElse(cell);
     }
 
     private String owner(Owner owner) {
@@ -122,7 +138,14 @@ final class MapTable extends TableView<AddressMap.Run> {
             protected void updateItem(@Nullable String item, boolean empty) {
                 super.updateItem(item, empty);
                 setText(empty ? null : item);
-                Hint.on(this, () -> empty || item == null || getTableRow() == null || getTableRow().getItem() == null ? "" : whole(getTableRow().getItem(), item));
+                Hint.on(
+                        this,
+                        () -> empty
+                                        || item == null
+                                        || getTableRow() == null
+                                        || getTableRow().getItem() == null
+                                ? ""
+                                : whole(getTableRow().getItem(), item));
             }
         });
         getColumns().add(column);

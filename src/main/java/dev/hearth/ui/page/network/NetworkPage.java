@@ -26,9 +26,17 @@ import javafx.scene.layout.VBox;
 
 /** Addresses as fields at the left and as a map at the right. */
 public final class NetworkPage implements Page {
-    private static final List<String> KEYS =
-            List.of("name", "network.subnet", "network.gateway", "network.dns", "network.dhcp", "network.reserved", "network.vip", "network.pool",
-                    "network.traefik", "network.api-name");
+    private static final List<String> KEYS = List.of(
+            "name",
+            "network.subnet",
+            "network.gateway",
+            "network.dns",
+            "network.dhcp",
+            "network.reserved",
+            "network.vip",
+            "network.pool",
+            "network.traefik",
+            "network.api-name");
 
     /** Form and map side by side, in pixels. */
     private static final double BOTH = 740;
@@ -44,16 +52,21 @@ public final class NetworkPage implements Page {
     public NetworkPage(NetworkViewModel model, Texts texts, InstantSource clock) {
         this.model = model;
         Card form = new Card(Icon.CLUSTER, texts.get("network.form.title"))
-                .withTools(Buttons.says(Buttons.of("propose", Icon.PROPOSE, texts.get("network.propose"), model::propose), texts.get("help.propose")));
+                .withTools(Buttons.says(
+                        Buttons.of("propose", Icon.PROPOSE, texts.get("network.propose"), model::propose),
+                        texts.get("help.propose")));
         form.setSpacing(7);
         for (String key : KEYS) {
             TextRow row = new TextRow(model.field(key), key, texts, key.equals("name") ? "h-name" : "h-mono");
             if (key.equals("network.vip")) {
-                row.saying(model.apiNode().map(node -> node.isEmpty() ? "" : texts.get("input.network.vip.own", Map.of("node", node))));
+                row.saying(model.apiNode()
+                        .map(node -> node.isEmpty() ? "" : texts.get("input.network.vip.own", Map.of("node", node))));
             }
             if (key.startsWith("network.") && !key.equals("network.subnet")) {
                 String usual = row.input().getPromptText();
-                row.over(model.claimsProperty().map(claims -> claims.map(some -> Example.of(key, usual, some)).orElse("")));
+                row.over(model.claimsProperty()
+                        .map(claims ->
+                                claims.map(some -> Example.of(key, usual, some)).orElse("")));
             }
             rows.add(row);
             form.getChildren().add(row);
@@ -96,7 +109,10 @@ public final class NetworkPage implements Page {
 
     @Override
     public void focus(Field field) {
-        rows.stream().filter(row -> row.model().field().equals(field)).findFirst().ifPresent(row -> row.input().requestFocus());
+        rows.stream()
+                .filter(row -> row.model().field().equals(field))
+                .findFirst()
+                .ifPresent(row -> row.input().requestFocus());
     }
 
     @Override

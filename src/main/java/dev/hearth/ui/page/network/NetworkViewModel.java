@@ -66,8 +66,13 @@ public final class NetworkViewModel implements PageLogic {
                 lens("pool", ClusterDraft.Network::pool, NetworkTexts::pool),
                 lens("traefik", ClusterDraft.Network::traefik, NetworkTexts::traefik),
                 lens("api-name", ClusterDraft.Network::apiName, NetworkTexts::apiName));
-        this.history = new History<>(model, draft -> new Named(draft.name(), draft.network(), draft.decisions().own()),
-                (draft, named) -> draft.withName(named.name()).withNetwork(named.network()).withDecisions(draft.decisions().withOwn(named.own())));
+        this.history = new History<>(
+                model,
+                draft -> new Named(
+                        draft.name(), draft.network(), draft.decisions().own()),
+                (draft, named) -> draft.withName(named.name())
+                        .withNetwork(named.network())
+                        .withDecisions(draft.decisions().withOwn(named.own())));
         fields.forEach(field -> field.onLeft(history::settle));
         model.draftProperty().addListener((all, was, is) -> reckon());
         model.checkedProperty().addListener((all, was, is) -> judge());
@@ -78,9 +83,14 @@ public final class NetworkViewModel implements PageLogic {
         reckon();
     }
 
-    private FieldModel lens(String key, Function<ClusterDraft.Network, String> get,
+    private FieldModel lens(
+            String key,
+            Function<ClusterDraft.Network, String> get,
             BiFunction<ClusterDraft.Network, String, ClusterDraft.Network> set) {
-        return FieldModel.at(model, "network." + key, draft -> get.apply(draft.network()),
+        return FieldModel.at(
+                model,
+                "network." + key,
+                draft -> get.apply(draft.network()),
                 (draft, text) -> draft.withNetwork(set.apply(draft.network(), text)));
     }
 
@@ -134,18 +144,27 @@ public final class NetworkViewModel implements PageLogic {
      */
     public record Named(String name, ClusterDraft.Network network, Set<String> own) {}
 
-    /** A step is a field that was left, a block that was dropped, a machine that was called the user's, or a proposal. */
+    /**
+     * A step is a field that was left, a block that was dropped, a machine that was called the user's, or a proposal.
+     */
     public History<Named> history() {
         return history;
     }
 
     public FieldModel field(String path) {
-        return fields.stream().filter(field -> field.field().path().equals(path)).findFirst().orElseThrow();
+        return fields.stream()
+                .filter(field -> field.field().path().equals(path))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Name of the server whose own address the API has, in an adopted cluster without a shared one; else empty. */
     public ObservableValue<String> apiNode() {
-        return model.checkedProperty().map(checked -> Optional.ofNullable(checked.spec()).flatMap(ClusterSpec::apiNode).map(NodeSpec::name).orElse(""));
+        return model.checkedProperty()
+                .map(checked -> Optional.ofNullable(checked.spec())
+                        .flatMap(ClusterSpec::apiNode)
+                        .map(NodeSpec::name)
+                        .orElse(""));
     }
 
     /** Who has which addresses; empty while the subnet cannot be read. */
@@ -169,18 +188,27 @@ public final class NetworkViewModel implements PageLogic {
 
     /** The plan as far as it can be read, for the router's recipe. */
     public Optional<AddressPlan> plan() {
-        return ClusterDrafts.lan(model.get()).flatMap(lan -> claims.get().flatMap(some -> {
-            Optional<Ipv4> vip = some.of(Owner.VIP).map(AddressRange::first).or(this::own);
-            Optional<AddressRange> pool = some.of(Owner.POOL);
-            Optional<AddressRange> traefik = some.of(Owner.TRAEFIK);
-            return vip.isPresent() && pool.isPresent() && traefik.isPresent()
-                    ? Optional.of(new AddressPlan(lan, vip.get(), pool.get(), traefik.get().first())) : Optional.empty();
-        }));
+        return ClusterDrafts.lan(model.get())
+                .flatMap(lan -> claims.get().flatMap(some -> {
+                    Optional<Ipv4> vip =
+                            some.of(Owner.VIP).map(AddressRange::first).or(this::own);
+                    Optional<AddressRange> pool = some.of(Owner.POOL);
+                    Optional<AddressRange> traefik = some.of(Owner.TRAEFIK);
+                    return vip.isPresent() && pool.isPresent() && traefik.isPresent()
+                            ? Optional.of(new AddressPlan(
+                                    lan, vip.get(), pool.get(), traefik.get().first()))
+                            : Optional.empty();
+                }));
     }
 
-    /** The API's address where that is an adopted server's own: on the map it is that server's alone, and no proposal changes it. */
+    /**
+     * The API's address where that is an adopted server's own: on the map it is that server's alone, and no proposal
+     * changes it.
+     */
     private Optional<Ipv4> own() {
-        return claims.get().filter(some -> some.of(Owner.VIP).isEmpty()).flatMap(some -> Ipv4.parse(model.get().network().vip().strip()));
+        return claims.get()
+                .filter(some -> some.of(Owner.VIP).isEmpty())
+                .flatMap(some -> Ipv4.parse(model.get().network().vip().strip()));
     }
 
     /** Whether the last proposal found no room, and the addresses are still the same. */
@@ -188,7 +216,10 @@ public final class NetworkViewModel implements PageLogic {
         return roomless;
     }
 
-    /** Enters a VIP, a pool and an address for Traefik that are in nobody's way; without a subnet it shows that this is missing. */
+    /**
+     * Enters a VIP, a pool and an address for Traefik that are in nobody's way; without a subnet it shows that this is
+     * missing.
+     */
     public void propose() {
         field("network.subnet").show();
         history.step(this::enterProposal);
@@ -196,12 +227,16 @@ public final class NetworkViewModel implements PageLogic {
 
     private void enterProposal() {
         Optional<Lan> lan = ClusterDrafts.lan(model.get()).map(this::withDesktop);
-        Optional<AddressPlan> plan = lan.flatMap(some -> AddressPlanner.propose(some, AddressPlanner.USUAL_POOL, look.strangers())
-                .or(() -> AddressPlanner.propose(some, AddressPlanner.USUAL_POOL)));
+        Optional<AddressPlan> plan =
+                lan.flatMap(some -> AddressPlanner.propose(some, AddressPlanner.USUAL_POOL, look.strangers())
+                        .or(() -> AddressPlanner.propose(some, AddressPlanner.USUAL_POOL)));
         plan.ifPresent(found -> {
             Ipv4 vip = own().orElse(found.vip());
-            model.edit(draft -> draft.withNetwork(NetworkTexts.traefik(NetworkTexts.pool(
-                    NetworkTexts.vip(draft.network(), vip.toString()), found.pool().toString()), found.traefik().toString())));
+            model.edit(draft -> draft.withNetwork(NetworkTexts.traefik(
+                    NetworkTexts.pool(
+                            NetworkTexts.vip(draft.network(), vip.toString()),
+                            found.pool().toString()),
+                    found.traefik().toString())));
         });
         roomless.set(lan.isPresent() && plan.isEmpty());
     }
@@ -220,11 +255,14 @@ public final class NetworkViewModel implements PageLogic {
 
     private void movePool(AddressRange to) {
         Optional<AddressRange> from = claims.get().flatMap(some -> some.of(Owner.POOL));
-        Optional<Ipv4> traefik = claims.get().flatMap(some -> some.of(Owner.TRAEFIK)).map(AddressRange::first);
+        Optional<Ipv4> traefik =
+                claims.get().flatMap(some -> some.of(Owner.TRAEFIK)).map(AddressRange::first);
         boolean typed = !model.get().network().traefik().isBlank();
         edit(NetworkTexts::pool, to);
         if (typed && from.isPresent() && traefik.isPresent() && from.get().contains(traefik.get())) {
-            long offset = from.get().size() == to.size() ? to.first().bits() - from.get().first().bits() : 0;
+            long offset = from.get().size() == to.size()
+                    ? to.first().bits() - from.get().first().bits()
+                    : 0;
             Ipv4 moved = traefik.get().plus(offset);
             edit(NetworkTexts::traefik, AddressRange.single(to.contains(moved) ? moved : to.first()));
         }
@@ -239,7 +277,8 @@ public final class NetworkViewModel implements PageLogic {
         if (model.get().network().equals(ClusterDraft.Network.empty()) && !found.isEmpty()) {
             Interface first = found.getFirst();
             String gateway = first.gateway() == null ? "" : first.gateway().toString();
-            String dhcp = Lan.factoryDhcp(first.subnet()).map(AddressRange::toString).orElse("");
+            String dhcp =
+                    Lan.factoryDhcp(first.subnet()).map(AddressRange::toString).orElse("");
             history.without(() -> {
                 model.edit(draft -> draft.withNetwork(
                         new ClusterDraft.Network(first.subnet().toString(), gateway, gateway, dhcp, "", "", "", "")));
@@ -260,13 +299,19 @@ public final class NetworkViewModel implements PageLogic {
     private void judge() {
         List<String> order = fields.stream().map(field -> field.field().path()).toList();
         problems.set(model.problems(path -> path.equals("name") || path.startsWith("network.")).stream()
-                .sorted(Comparator.comparingInt(problem -> order.indexOf(Objects.requireNonNull(problem.field()).path()))).toList());
+                .sorted(Comparator.comparingInt(problem ->
+                        order.indexOf(Objects.requireNonNull(problem.field()).path())))
+                .toList());
     }
 
     private void reckon() {
         judge();
-        claims.set(ClusterDrafts.claims(model.get()).map(some -> desktop(some.subnet()::contains)
-                .map(address -> new Claims(some.subnet(), Stream.concat(some.list().stream(),
-                        Stream.of(Claim.of(Owner.DESKTOP, address))).toList())).orElse(some)));
+        claims.set(ClusterDrafts.claims(model.get())
+                .map(some -> desktop(some.subnet()::contains)
+                        .map(address -> new Claims(
+                                some.subnet(),
+                                Stream.concat(some.list().stream(), Stream.of(Claim.of(Owner.DESKTOP, address)))
+                                        .toList()))
+                        .orElse(some)));
     }
 }

@@ -44,9 +44,15 @@ final class OwnerWords implements MapWords {
 
     @Override
     public String cell(Ipv4 address, List<Owner> owners) {
-        String who = owners.isEmpty() ? nobodys(look.seen().getValue().at(address)) : String.join(", ", owners.stream().map(this::called).toList());
+        String who = owners.isEmpty()
+                ? nobodys(look.seen().getValue().at(address))
+                : String.join(", ", owners.stream().map(this::called).toList());
         String cell = texts.get("map.cell", Map.of("address", address.toString(), "owners", who));
-        return look.seen().getValue().at(address).map(one -> texts.get("map.cell.seen", Map.of("cell", cell, "seen", seen(one)))).orElse(cell);
+        return look.seen()
+                .getValue()
+                .at(address)
+                .map(one -> texts.get("map.cell.seen", Map.of("cell", cell, "seen", seen(one))))
+                .orElse(cell);
     }
 
     /** An address without an owner in the plan: whoever answers there has it. */
@@ -57,21 +63,34 @@ final class OwnerWords implements MapWords {
     /** When somebody answered, and what is known of him. */
     String seen(Sighting one) {
         String age = texts.get("map.seen", Map.of("age", Age.of(one.at(), clock.instant(), texts)));
-        return Stream.of(age, maker(one), one.name(), one.mac()).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
+        return Stream.of(age, maker(one), one.name(), one.mac())
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", "));
     }
 
     /** The same in few words, the age first: it is seen whole in a narrow column. */
     String brief(Sighting one) {
-        String who = Stream.of(one.name().split("\\.", 2)[0], maker(one)).filter(text -> !text.isEmpty()).collect(Collectors.joining(", "));
+        String who = Stream.of(one.name().split("\\.", 2)[0], maker(one))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", "));
         return Age.of(one.at(), clock.instant(), texts) + ", " + (who.isEmpty() ? one.mac() : who);
     }
 
     private String maker(Sighting one) {
-        return one.madeUp() ? texts.get("map.made-up") : look.vendorsProperty().get().getOrDefault(one.mac(), "");
+        return one.madeUp()
+                ? texts.get("map.made-up")
+                : look.vendorsProperty().get().getOrDefault(one.mac(), "");
     }
 
     String conflict(Conflict conflict) {
-        return texts.get("conflict." + conflict.code().id(), Map.of("owner", called(conflict.owner()), "other", called(conflict.other()),
-                "addresses", conflict.addresses().toString()));
+        return texts.get(
+                "conflict." + conflict.code().id(),
+                Map.of(
+                        "owner",
+                        called(conflict.owner()),
+                        "other",
+                        called(conflict.other()),
+                        "addresses",
+                        conflict.addresses().toString()));
     }
 }

@@ -8,7 +8,10 @@ enum Router {
     OTHER,
     /** docs.netgate.com/pfsense/en/latest/services/dhcp/ipv4.html: the same page with Kea and ISC DHCP. */
     PFSENSE,
-    /** docs.opnsense.org/manual/dnsmasq.html, the DHCP server of its setup wizard, and docs.opnsense.org/manual/kea.html. */
+    /**
+     * docs.opnsense.org/manual/dnsmasq.html, the DHCP server of its setup wizard, and
+     * docs.opnsense.org/manual/kea.html.
+     */
     OPNSENSE,
     /** help.ui.com, "UniFi DHCP Server"; the range can be typed only while the network does not scale by itself. */
     UNIFI,

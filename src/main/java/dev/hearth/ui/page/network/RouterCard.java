@@ -58,7 +58,11 @@ final class RouterCard extends Column {
         area = new CopyArea("router-recipe", texts.get("router.recipe"), texts);
         area.setWrap();
         area.managedProperty().bind(area.visibleProperty());
-        router = new Dropdown<>("router", texts.get("router.title"), texts.get("help.router"), some -> texts.get("router." + some.id()));
+        router = new Dropdown<>(
+                "router",
+                texts.get("router.title"),
+                texts.get("help.router"),
+                some -> texts.get("router." + some.id()));
         router.getItems().setAll(Router.values());
         router.getSelectionModel().selectFirst();
         router.valueProperty().addListener((all, was, is) -> show());
@@ -67,9 +71,12 @@ final class RouterCard extends Column {
         none.managedProperty().bind(none.visibleProperty());
         leases.setId("router-leases");
         leases.managedProperty().bind(leases.visibleProperty());
-        Button check = Buttons.says(Buttons.of("router-check", Icon.RETRY, texts.get("router.check"), model.router()::askOrStop, Styles.SMALL),
+        Button check = Buttons.says(
+                Buttons.of(
+                        "router-check", Icon.RETRY, texts.get("router.check"), model.router()::askOrStop, Styles.SMALL),
                 texts.get("help.router-check"));
-        check.textProperty().bind(model.router().asking().map(asking -> texts.get(asking ? "router.check.stop" : "router.check")));
+        check.textProperty()
+                .bind(model.router().asking().map(asking -> texts.get(asking ? "router.check.stop" : "router.check")));
         check.setMinWidth(USE_PREF_SIZE);
         asked.setId("router-asked");
         HBox.setHgrow(asked, Priority.ALWAYS);
@@ -89,8 +96,13 @@ final class RouterCard extends Column {
         leases.setVisible(advice.isPresent());
         Occupancy seen = model.look().seen().getValue();
         advice.ifPresent(found -> {
-            String text = model.claimsProperty().get().map(claims -> recipe.of(router.getValue(), found.enter(), claims, seen)).orElse("");
-            area.show(text, text.lines().mapToInt(line -> 1 + line.length() / WIDE).sum());
+            String text = model.claimsProperty()
+                    .get()
+                    .map(claims -> recipe.of(router.getValue(), found.enter(), claims, seen))
+                    .orElse("");
+            area.show(
+                    text,
+                    text.lines().mapToInt(line -> 1 + line.length() / WIDE).sum());
             judge(seen, found.enter());
         });
         tick();
@@ -99,9 +111,16 @@ final class RouterCard extends Column {
     /** Says anew who was asked when, and what cannot be known. */
     void tick() {
         Map<String, List<String>> byAge = new LinkedHashMap<>();
-        model.look().seen().getValue().told().forEach((who, at) -> byAge.computeIfAbsent(Age.of(at, clock.instant(), texts), age -> new ArrayList<>()).add(called(who)));
+        model.look()
+                .seen()
+                .getValue()
+                .told()
+                .forEach(
+                        (who, at) -> byAge.computeIfAbsent(Age.of(at, clock.instant(), texts), age -> new ArrayList<>())
+                                .add(called(who)));
         List<String> said = new ArrayList<>();
-        byAge.forEach((age, who) -> said.add(texts.get("router.asked", Map.of("age", age, "who", String.join(", ", who)))));
+        byAge.forEach((age, who) ->
+                said.add(texts.get("router.asked", Map.of("age", age, "who", String.join(", ", who)))));
         List<String> silent = model.router().silent().stream().map(this::called).toList();
         if (!said.isEmpty() && !silent.isEmpty()) {
             said.add(texts.get("router.silent", Map.of("who", String.join(", ", silent))));
@@ -119,15 +138,36 @@ final class RouterCard extends Column {
         SortedMap<String, Lease> outside = seen.leasesOutside(range);
         SortedMap<String, Lease> inside = new TreeMap<>(seen.leases());
         inside.keySet().removeAll(outside.keySet());
-        String desktop = Optional.ofNullable(inside.remove(Occupancy.DESKTOP)).map(lease -> lease.address().toString()).orElse("");
-        Map<String, String> values = Map.of("first", range.first().toString(), "last", range.last().toString(), "outside", named(outside), "inside",
-                named(inside), "desktop", desktop, "servers", LeaseClue.servers(seen).stream().map(Ipv4::toString).collect(Collectors.joining(", ")));
-        Optional<Ipv4> gateway = model.claimsProperty().get().flatMap(claims -> claims.of(Owner.GATEWAY)).map(AddressRange::first);
-        leases.getChildren().setAll(LeaseClue.of(seen, range, gateway).stream()
-                .map(clue -> new Fact(clue.icon(), clue.style(), texts.get("router.leases." + clue.id(), values), "h-small")).toList());
+        String desktop = Optional.ofNullable(inside.remove(Occupancy.DESKTOP))
+                .map(lease -> lease.address().toString())
+                .orElse("");
+        Map<String, String> values = Map.of(
+                "first",
+                range.first().toString(),
+                "last",
+                range.last().toString(),
+                "outside",
+                named(outside),
+                "inside",
+                named(inside),
+                "desktop",
+                desktop,
+                "servers",
+                LeaseClue.servers(seen).stream().map(Ipv4::toString).collect(Collectors.joining(", ")));
+        Optional<Ipv4> gateway = model.claimsProperty()
+                .get()
+                .flatMap(claims -> claims.of(Owner.GATEWAY))
+                .map(AddressRange::first);
+        leases.getChildren()
+                .setAll(LeaseClue.of(seen, range, gateway).stream()
+                        .map(clue -> new Fact(
+                                clue.icon(), clue.style(), texts.get("router.leases." + clue.id(), values), "h-small"))
+                        .toList());
     }
 
     private String named(SortedMap<String, Lease> leases) {
-        return leases.entrySet().stream().map(lease -> called(lease.getKey()) + " " + lease.getValue().address()).collect(Collectors.joining(", "));
+        return leases.entrySet().stream()
+                .map(lease -> called(lease.getKey()) + " " + lease.getValue().address())
+                .collect(Collectors.joining(", "));
     }
 }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 
-/** Asks this computer and the nodes how they came by their addresses: all that can be known of a router's DHCP without a login there. */
+/**
+ * Asks this computer and the nodes how they came by their addresses: all that can be known of a router's DHCP without a
+ * login there.
+ */
 public final class RouterCheck {
     private final PageContext context;
     private final DraftModel model;
@@ -30,7 +33,8 @@ public final class RouterCheck {
         this.asked = new Inquiry<>(context.background(), context.ui());
         asked.stateProperty()
                 .addListener((all, was, is) -> is.answer()
-                .ifPresent(found -> model.seenProperty().set(model.seenProperty().get().looked(found.targets(), found.found()))));
+                        .ifPresent(found -> model.seenProperty()
+                                .set(model.seenProperty().get().looked(found.targets(), found.found()))));
     }
 
     /** Asks, or stops asking. */
@@ -40,8 +44,11 @@ public final class RouterCheck {
         } else {
             List<NodeSpec> nodes = ClusterDrafts.nodes(model.get());
             // Whoever is knocked at tells which LAN is meant, also while there are no nodes.
-            List<Ipv4> targets = Stream.concat(claims.getValue().flatMap(some -> some.of(Owner.GATEWAY)).map(AddressRange::first).stream(),
-                    nodes.stream().map(NodeSpec::address)).distinct().toList();
+            List<Ipv4> targets = Stream.concat(
+                            claims.getValue().flatMap(some -> some.of(Owner.GATEWAY)).map(AddressRange::first).stream(),
+                            nodes.stream().map(NodeSpec::address))
+                    .distinct()
+                    .toList();
             asked.ask(() -> new Looked(targets, context.bench().sweep().look(targets, nodes, done -> {})));
         }
     }
@@ -57,8 +64,11 @@ public final class RouterCheck {
     /** Of whom nothing is known: they do not answer, do not let in without a word to the user, or do not tell. */
     List<String> silent() {
         Occupancy seen = model.seenProperty().get();
-        return Stream.concat(Stream.of(Occupancy.DESKTOP), ClusterDrafts.nodes(model.get()).stream().map(NodeSpec::name))
-                .filter(name -> !seen.told().containsKey(name)).toList();
+        return Stream.concat(
+                        Stream.of(Occupancy.DESKTOP),
+                        ClusterDrafts.nodes(model.get()).stream().map(NodeSpec::name))
+                .filter(name -> !seen.told().containsKey(name))
+                .toList();
     }
 
     private record Looked(List<Ipv4> targets, Occupancy found) {}

@@ -20,8 +20,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
 /**
- * Accepts what one check found: one tick for all nodes that it was found on, and one for each of them when they differ or
- * somebody asks. What is recorded is the same either way: one id for each node.
+ * Accepts what one check found: one tick for all nodes that it was found on, and one for each of them when they differ
+ * or somebody asks. What is recorded is the same either way: one id for each node.
  */
 final class AcceptTicks extends Column {
     private final PreflightViewModel model;
@@ -39,22 +39,38 @@ final class AcceptTicks extends Column {
      * @param title of the problem
      * @param who how a finding's place is called
      */
-    AcceptTicks(List<Finding> findings, boolean ofAll, String title, PreflightViewModel model, Texts texts, Function<Finding, String> who) {
+    AcceptTicks(
+            List<Finding> findings,
+            boolean ofAll,
+            String title,
+            PreflightViewModel model,
+            Texts texts,
+            Function<Finding, String> who) {
         this.model = model;
         this.texts = texts;
         this.title = title;
         String check = findings.getFirst().check().replace('.', '-');
         perNode = Buttons.of("accept-each-" + check, Icon.UNFOLD, "", this::unfold, Styles.FLAT, Styles.SMALL);
         perNode.setMinWidth(USE_PREF_SIZE);
-        findings.forEach(finding -> each.put(finding, tick("accept-" + finding.id().replace('/', '-').replace('.', '-'),
-                finding.node().isEmpty() ? texts.get("preflight.accept.cluster") : texts.get("preflight.accept", Map.of("node", who.apply(finding))))));
+        findings.forEach(finding -> each.put(
+                finding,
+                tick(
+                        "accept-" + finding.id().replace('/', '-').replace('.', '-'),
+                        finding.node().isEmpty()
+                                ? texts.get("preflight.accept.cluster")
+                                : texts.get("preflight.accept", Map.of("node", who.apply(finding))))));
         each.forEach((finding, tick) -> tick.setOnAction(event -> accept(List.of(finding), tick.isSelected())));
         if (findings.size() == 1) {
             getChildren().addAll(each.values());
         } else {
-            name(all, "accept-all-" + check, ofAll
-                    ? texts.get("preflight.accept.all", Map.of("count", String.valueOf(findings.size())))
-                    : texts.get("preflight.accept", Map.of("node", findings.stream().map(who).collect(Collectors.joining(", ")))));
+            name(
+                    all,
+                    "accept-all-" + check,
+                    ofAll
+                            ? texts.get("preflight.accept.all", Map.of("count", String.valueOf(findings.size())))
+                            : texts.get(
+                                    "preflight.accept",
+                                    Map.of("node", findings.stream().map(who).collect(Collectors.joining(", ")))));
             all.setWrapText(true);
             all.setOnAction(event -> accept(findings, all.isSelected()));
             HBox row = new HBox(6, all, perNode);

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.nodes;
 
-import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.net.Ipv4;
 import dev.hearth.text.Texts;
 import dev.hearth.ui.arrival.Face;
@@ -40,27 +40,51 @@ public final class AdoptionFace implements Face {
         this.name = new TextRow(model.name(), "name", texts).compact();
         TextRow host = new TextRow(model.nodes().field("nodes.host"), "nodes.host", texts, "h-mono").compact();
         TextRow address = new TextRow(model.nodes().field("nodes.address"), "nodes.address", texts, "h-mono").compact();
-        address.visibleProperty().bind(model.draft().draftProperty().map(draft -> named(draft.nodes().getFirst().host().strip())));
-        where.getChildren().addAll(Words.of(texts.get("adoption.what")), name, kubeconfig(desktop), host, address, new SshRows("ssh", model.nodes(), texts, desktop));
+        address.visibleProperty()
+                .bind(model.draft()
+                        .draftProperty()
+                        .map(draft -> named(draft.nodes().getFirst().host().strip())));
+        where.getChildren()
+                .addAll(
+                        Words.of(texts.get("adoption.what")),
+                        name,
+                        kubeconfig(desktop),
+                        host,
+                        address,
+                        new SshRows("ssh", model.nodes(), texts, desktop));
     }
 
     /** Whoever has one need not know an address; the address that it leads to is seen and can be changed. */
     private HBox kubeconfig(Desktop desktop) {
         String label = texts.get("adoption.kubeconfig");
-        Button choose = Buttons.says(Buttons.of("adoption-kubeconfig", Icon.OPEN, texts.get("input.choose"),
-                () -> desktop.open(texts.get("adoption.kubeconfig.choose")).ifPresent(model::kubeconfig)), texts.get("help.adoption-kubeconfig"));
+        Button choose = Buttons.says(
+                Buttons.of(
+                        "adoption-kubeconfig",
+                        Icon.OPEN,
+                        texts.get("input.choose"),
+                        () -> desktop.open(texts.get("adoption.kubeconfig.choose"))
+                                .ifPresent(model::kubeconfig)),
+                texts.get("help.adoption-kubeconfig"));
         choose.setAccessibleText(label + ": " + choose.getText().replace("_", ""));
         VBox column = new Column(6, choose);
         HBox.setHgrow(column, Priority.ALWAYS);
-        model.serversProperty().subscribe(is -> column.getChildren().setAll(Stream.concat(Stream.of(choose), is.answer().stream().map(this::servers)).toList()));
+        model.serversProperty()
+                .subscribe(is -> column.getChildren()
+                        .setAll(Stream.concat(
+                                        Stream.of(choose), is.answer().stream().map(this::servers))
+                                .toList()));
         HBox row = new HBox(Words.line(label, "h-field-label"), column);
         row.getStyleClass().add("h-field");
         return row;
     }
 
     private javafx.scene.Node servers(List<Node> found) {
-        return new Fact(Icon.NODES, "h-accent",
-                texts.get("adoption.kubeconfig.found", Map.of("nodes", found.stream().map(AdoptionFace::name).collect(Collectors.joining(", ")))));
+        return new Fact(
+                Icon.NODES,
+                "h-accent",
+                texts.get(
+                        "adoption.kubeconfig.found",
+                        Map.of("nodes", found.stream().map(AdoptionFace::name).collect(Collectors.joining(", ")))));
     }
 
     private static boolean named(String host) {
@@ -100,20 +124,39 @@ public final class AdoptionFace implements Face {
     private Region found(Found found) {
         ClusterDraft draft = found.adoption().draft();
         List<javafx.scene.Node> lines = new ArrayList<>();
-        lines.add(new Fact(Icon.NODES, "h-accent", texts.get("adoption.servers", Map.of("nodes", names(draft, "server")))));
+        lines.add(new Fact(
+                Icon.NODES, "h-accent", texts.get("adoption.servers", Map.of("nodes", names(draft, "server")))));
         if (draft.nodes().stream().anyMatch(node -> node.role().equals("agent"))) {
-            lines.add(new Fact(Icon.NODE, "h-accent", texts.get("adoption.agents", Map.of("nodes", names(draft, "agent")))));
+            lines.add(new Fact(
+                    Icon.NODE, "h-accent", texts.get("adoption.agents", Map.of("nodes", names(draft, "agent")))));
         }
-        lines.add(new Fact(Icon.NETWORK, "h-accent",
-                texts.get("adoption.network", Map.of("subnet", or(draft.network().subnet()), "gateway", or(draft.network().gateway()),
-                "vip", or(draft.network().vip()), "pool", or(draft.network().pool())))));
+        lines.add(new Fact(
+                Icon.NETWORK,
+                "h-accent",
+                texts.get(
+                        "adoption.network",
+                        Map.of(
+                                "subnet",
+                                or(draft.network().subnet()),
+                                "gateway",
+                                or(draft.network().gateway()),
+                                "vip",
+                                or(draft.network().vip()),
+                                "pool",
+                                or(draft.network().pool())))));
         boolean whole = found.spec().isPresent();
-        lines.add(new Fact(whole ? Icon.OK : Icon.NOT_CHECKED, whole ? "h-done" : "h-warn", texts.get(whole ? "adoption.whole" : "adoption.questions")));
+        lines.add(new Fact(
+                whole ? Icon.OK : Icon.NOT_CHECKED,
+                whole ? "h-done" : "h-warn",
+                texts.get(whole ? "adoption.whole" : "adoption.questions")));
         if (found.adoption().own()) {
             lines.add(new Fact(Icon.OK, "h-done", texts.get("adoption.own")));
         }
         found.questions().forEach(problem -> lines.add(Face.question(problem, texts)));
-        lines.add(new Fact(Icon.UNTOUCHED, "h-accent", texts.get(found.adoption().stays().isEmpty() ? "adoption.stays.none" : "adoption.stays")));
+        lines.add(new Fact(
+                Icon.UNTOUCHED,
+                "h-accent",
+                texts.get(found.adoption().stays().isEmpty() ? "adoption.stays.none" : "adoption.stays")));
         found.adoption().stays().forEach(fact -> lines.add(Words.of(fact, "h-mono", "h-small", "h-muted")));
         return new Column(10, lines.toArray(javafx.scene.Node[]::new));
     }
@@ -123,7 +166,10 @@ public final class AdoptionFace implements Face {
     }
 
     private static String names(ClusterDraft draft, String role) {
-        return draft.nodes().stream().filter(node -> node.role().equals(role)).map(AdoptionFace::name).collect(Collectors.joining(", "));
+        return draft.nodes().stream()
+                .filter(node -> node.role().equals(role))
+                .map(AdoptionFace::name)
+                .collect(Collectors.joining(", "));
     }
 
     private static String name(Node node) {

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 
 /**
- * A cluster that other hands made: one of its servers is asked what there is, and a plan comes of it. It works on a draft of its own;
- * going back keeps what was entered. Used on the window's thread alone.
+ * A cluster that other hands made: one of its servers is asked what there is, and a plan comes of it. It works on a
+ * draft of its own; going back keeps what was entered. Used on the window's thread alone.
  */
 public final class AdoptionViewModel implements Way {
     private final PageContext context;
@@ -50,19 +50,27 @@ public final class AdoptionViewModel implements Way {
 
     public AdoptionViewModel(PageContext context) {
         this.context = context;
-        this.draft = new DraftModel(some -> context.bench().check(alone(some)), ClusterDraft.empty().withNodes(List.of(new Node("server", "", "", "", "", Ssh.empty()))));
-        this.nodes = new NodesViewModel(new PageContext(context.bench(), draft, context.texts(), context.ui(), context.background(), context.clock()));
+        this.draft = new DraftModel(
+                some -> context.bench().check(alone(some)),
+                ClusterDraft.empty().withNodes(List.of(new Node("server", "", "", "", "", Ssh.empty()))));
+        this.nodes = new NodesViewModel(new PageContext(
+                context.bench(), draft, context.texts(), context.ui(), context.background(), context.clock()));
         this.name = FieldModel.at(draft, "name", ClusterDraft::name, ClusterDraft::withName);
         this.look = new Inquiry<>(context.background(), context.ui());
         this.servers = new Inquiry<>(context.background(), context.ui());
-        servers.stateProperty().addListener((all, was, is) -> is.answer().ifPresent(found -> nodes.field("nodes.host").textProperty().set(found.getFirst().host())));
+        servers.stateProperty()
+                .addListener((all, was, is) -> is.answer()
+                        .ifPresent(found -> nodes.field("nodes.host")
+                                .textProperty()
+                                .set(found.getFirst().host())));
         this.arrival = new Arrival(context, nodes.keys());
         nodes.entered();
     }
 
     private static ClusterDraft alone(ClusterDraft some) {
         Node door = some.nodes().getFirst();
-        boolean placed = Ipv4.parse((door.address().isBlank() ? door.host() : door.address()).strip()).isPresent();
+        boolean placed = Ipv4.parse((door.address().isBlank() ? door.host() : door.address()).strip())
+                .isPresent();
         return Alone.of(some, placed ? Alone.placed(door) : door);
     }
 
@@ -106,8 +114,13 @@ public final class AdoptionViewModel implements Way {
         context.bench().clusters().requireFree(start.name());
         Adoption adoption = context.bench().operations().adopt(start);
         Checked checked = context.bench().check(adoption.draft());
-        return new Found(adoption, Optional.ofNullable(checked.spec()),
-                Stream.concat(adoption.open().stream(), checked.problems().stream().filter(Problem::blocks)).toList());
+        return new Found(
+                adoption,
+                Optional.ofNullable(checked.spec()),
+                Stream.concat(
+                                adoption.open().stream(),
+                                checked.problems().stream().filter(Problem::blocks))
+                        .toList());
     }
 
     /** What was entered stays. */
@@ -119,10 +132,14 @@ public final class AdoptionViewModel implements Way {
     /** Keeps the plan and opens it. */
     @Override
     public void open() {
-        look.stateProperty().getValue().answer().filter(any -> !busyProperty().getValue()).ifPresent(found -> {
-            nodes.secrets().handOver(found.adoption().draft());
-            arrival.keep(found.adoption().draft(), found.spec());
-        });
+        look.stateProperty()
+                .getValue()
+                .answer()
+                .filter(any -> !busyProperty().getValue())
+                .ifPresent(found -> {
+                    nodes.secrets().handOver(found.adoption().draft());
+                    arrival.keep(found.adoption().draft(), found.spec());
+                });
     }
 
     private void stop() {
@@ -159,12 +176,15 @@ public final class AdoptionViewModel implements Way {
     public ObservableValue<Boolean> busyProperty() {
         return look.stateProperty()
                 .flatMap(state -> servers.stateProperty()
-                .flatMap(doors -> arrival.busyProperty().map(goesOn -> goesOn || state.asking() || doors.asking())));
+                        .flatMap(doors ->
+                                arrival.busyProperty().map(goesOn -> goesOn || state.asking() || doors.asking())));
     }
 
     @Override
     public ObservableValue<Optional<Problem>> problemProperty() {
-        return look.stateProperty().flatMap(state -> servers.stateProperty().map(doors -> state.problem().or(doors::problem)));
+        return look.stateProperty()
+                .flatMap(state ->
+                        servers.stateProperty().map(doors -> state.problem().or(doors::problem)));
     }
 
     /** What a kubeconfig said. */

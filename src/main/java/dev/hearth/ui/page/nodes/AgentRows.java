@@ -46,7 +46,10 @@ final class AgentRows extends HBox {
     }
 
     private VBox row(AgentKey key) {
-        Label name = Words.line(texts.get("agent.key", Map.of("kind", key.kind().replaceFirst("^ssh-", ""), "comment", key.comment())), "h-small", "h-medium");
+        Label name = Words.line(
+                texts.get("agent.key", Map.of("kind", key.kind().replaceFirst("^ssh-", ""), "comment", key.comment())),
+                "h-small",
+                "h-medium");
         Label fingerprint = Words.of(key.fingerprint(), "h-mono", "h-small", "h-muted");
         VBox row = new Column(0, name, fingerprint);
         row.setAccessibleText(name.getText() + " " + key.fingerprint());

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Tests whether Hearth gets into a node and may do its work there; says at its field what is in the way. */
 public final class ConnectionsViewModel {
-    private static final RemoteCommand MAY = RemoteCommand.of("may-work", "true").asRoot();
+    private static final RemoteCommand MAY =
+            RemoteCommand.of("may-work", "true").asRoot();
 
     private final PageContext context;
     private final HostKeyCheck keys;
@@ -57,7 +58,8 @@ public final class ConnectionsViewModel {
         if (context.draft().spec().isPresent()) {
             return context.draft().spec().map(spec -> spec.nodes().get(index));
         }
-        ClusterDraft alone = Alone.of(draft.withName("test"), Alone.placed(draft.nodes().get(index)));
+        ClusterDraft alone =
+                Alone.of(draft.withName("test"), Alone.placed(draft.nodes().get(index)));
         return Optional.ofNullable(context.bench().check(alone).spec()).map(spec -> spec.firstServer());
     }
 
@@ -114,7 +116,9 @@ public final class ConnectionsViewModel {
             var _ = context.bench().hosts().connect(node.access()).run(MAY);
             result = Connection.of(Connection.State.CONNECTED);
         } catch (ProblemException e) {
-            result = e.problem().code() == ProblemCode.SSH_HOST_KEY_UNKNOWN ? Connection.of(Connection.State.UNTRUSTED) : Connection.failed(e.problem());
+            result = e.problem().code() == ProblemCode.SSH_HOST_KEY_UNKNOWN
+                    ? Connection.of(Connection.State.UNTRUSTED)
+                    : Connection.failed(e.problem());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return;
@@ -142,7 +146,10 @@ public final class ConnectionsViewModel {
         for (int index = 0; index < context.draft().get().nodes().size(); index++) {
             spec(index).ifPresent(node -> now.put(node.name(), node.access()));
         }
-        List<String> changed = tested.entrySet().stream().filter(entry -> !entry.getValue().equals(now.get(entry.getKey()))).map(Map.Entry::getKey).toList();
+        List<String> changed = tested.entrySet().stream()
+                .filter(entry -> !entry.getValue().equals(now.get(entry.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
         for (String name : changed) {
             stop(name);
             tested.remove(name);

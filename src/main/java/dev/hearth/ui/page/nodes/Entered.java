@@ -16,7 +16,9 @@ public record Entered(Ssh ssh, List<Node> nodes, Decisions decisions) {
     static Entered after(Entered was, Entered is) {
         Decisions left = is.decisions();
         for (Node node : was.nodes()) {
-            if (is.nodes().stream().noneMatch(same -> same.name().strip().equals(node.name().strip()) && same.host().strip().equals(node.host().strip()))) {
+            if (is.nodes().stream()
+                    .noneMatch(same -> same.name().strip().equals(node.name().strip())
+                            && same.host().strip().equals(node.host().strip()))) {
                 left = left.without(node.name().strip());
             }
         }

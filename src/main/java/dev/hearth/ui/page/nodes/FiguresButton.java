@@ -30,7 +30,9 @@ final class FiguresButton extends Button {
         String action = texts.get(open ? "preflight.figures.hide" : "preflight.figures.show");
         setText(check.isEmpty() ? action : "");
         setGraphic((open ? Icon.FOLD : Icon.UNFOLD).picture());
-        setAccessibleText(check.isEmpty() ? action.replace("_", "")
-                : texts.get("preflight.figures.of", Map.of("action", action.replace("_", ""), "check", check)));
+        setAccessibleText(
+                check.isEmpty()
+                        ? action.replace("_", "")
+                        : texts.get("preflight.figures.of", Map.of("action", action.replace("_", ""), "check", check)));
     }
 }

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which field of the draft a finding is about, on this page or another. Most are about the machine, which has no field. */
+/**
+ * Which field of the draft a finding is about, on this page or another. Most are about the machine, which has no field.
+ */
 final class FindingFields {
     /** Stands for the list of checks itself. */
     static final Field CHECKS = Field.of("checks");
@@ -34,12 +36,15 @@ final class FindingFields {
         }
         int index = spec.nodes().stream().map(node -> node.name()).toList().indexOf(finding.node());
         if (index < 0 || index >= draft.nodes().size()) {
-            return path(problem).map(path -> problem.at(Field.of(path))).stream().toList();
+            return path(problem).map(path -> problem.at(Field.of(path))).stream()
+                    .toList();
         }
         Node node = draft.nodes().get(index);
         return switch (problem.code()) {
-            case PREFLIGHT_HOSTNAME_TWICE, PREFLIGHT_MACHINE_ID_TWICE, PREFLIGHT_MAC_TWICE -> List.of(problem.at(Field.node(index, "host")));
-            case PREFLIGHT_ADDRESS, NODE_ADDRESS_MISSING -> List.of(problem.at(Field.node(index, node.address().isBlank() ? "host" : "address")));
+            case PREFLIGHT_HOSTNAME_TWICE, PREFLIGHT_MACHINE_ID_TWICE, PREFLIGHT_MAC_TWICE ->
+                List.of(problem.at(Field.node(index, "host")));
+            case PREFLIGHT_ADDRESS, NODE_ADDRESS_MISSING ->
+                List.of(problem.at(Field.node(index, node.address().isBlank() ? "host" : "address")));
             case PREFLIGHT_CLUSTER_NETWORK -> List.of(problem.at(Field.of("network.subnet")));
             default -> ssh.at(problem, index, node, spec.nodes().get(index).access());
         };

@@ -19,8 +19,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
 /**
- * One check over all nodes: nodes that fare the same stand together, with what was found on each for whoever asks; and for
- * those that do not pass, why and what to do.
+ * One check over all nodes: nodes that fare the same stand together, with what was found on each for whoever asks; and
+ * for those that do not pass, why and what to do.
  */
 final class FindingGroup extends Column {
     private final PreflightViewModel.Group group;
@@ -30,6 +30,7 @@ final class FindingGroup extends Column {
     private final FlowPane chips = new FlowPane(12, 4);
     /** Held here, because the draft outlives this view. */
     private final InvalidationListener follows = changed -> show();
+
     private boolean figures;
 
     FindingGroup(PreflightViewModel.Group group, PreflightViewModel model, Texts texts) {
@@ -56,30 +57,56 @@ final class FindingGroup extends Column {
             head.getChildren().add(button);
         }
         getChildren().add(head);
-        group.alike().forEach(alike -> getChildren().add(new FindingDetail(alike, alike.size() == group.findings().size(), model, texts)));
+        group.alike()
+                .forEach(alike -> getChildren()
+                        .add(new FindingDetail(
+                                alike, alike.size() == group.findings().size(), model, texts)));
         model.draftProperty().addListener(new WeakInvalidationListener(follows));
         show();
     }
 
     private void show() {
         Standing.worst(group.findings(), model.decisions()).on(worst);
-        chips.getChildren().setAll(figures ? group.findings().stream().map(finding -> chip(FindingDetail.who(finding, texts), finding, finding.found())).toList()
-                : group.together(model.decisions()).stream().map(this::together).toList());
+        chips.getChildren()
+                .setAll(
+                        figures
+                                ? group.findings().stream()
+                                        .map(finding ->
+                                                chip(FindingDetail.who(finding, texts), finding, finding.found()))
+                                        .toList()
+                                : group.together(model.decisions()).stream()
+                                        .map(this::together)
+                                        .toList());
     }
 
-    /** Nodes that fare the same; what was found is said when it is the same on all of them, and no sentence follows that says it. */
+    /**
+     * Nodes that fare the same; what was found is said when it is the same on all of them, and no sentence follows that
+     * says it.
+     */
     private Label together(List<Finding> findings) {
         Finding first = findings.getFirst();
-        boolean same = first.problem() == null && findings.stream().allMatch(finding -> finding.found().equals(first.found()));
+        boolean same = first.problem() == null
+                && findings.stream().allMatch(finding -> finding.found().equals(first.found()));
         boolean all = findings.size() > 1 && findings.size() == group.findings().size();
-        return chip(all ? texts.get("preflight.all.nodes", Map.of("count", String.valueOf(findings.size())))
-                : findings.stream().map(finding -> FindingDetail.who(finding, texts)).collect(Collectors.joining(", ")), first, same ? first.found() : "");
+        return chip(
+                all
+                        ? texts.get("preflight.all.nodes", Map.of("count", String.valueOf(findings.size())))
+                        : findings.stream()
+                                .map(finding -> FindingDetail.who(finding, texts))
+                                .collect(Collectors.joining(", ")),
+                first,
+                same ? first.found() : "");
     }
 
     private Label chip(String who, Finding finding, String found) {
         Standing standing = Standing.of(finding, model.decisions());
         String word = standing.word(texts);
-        Label chip = Words.line(texts.get("preflight.chip", Map.of("node", who, "word", found.isEmpty() || found.equals("-") ? word : found)), "h-small", "h-chip");
+        Label chip = Words.line(
+                texts.get(
+                        "preflight.chip",
+                        Map.of("node", who, "word", found.isEmpty() || found.equals("-") ? word : found)),
+                "h-small",
+                "h-chip");
         standing.on(chip);
         chip.setAccessibleText(who + ": " + word + " " + found);
         return chip;

@@ -45,6 +45,7 @@ import javafx.scene.layout.VBox;
 public final class GrowthDialog {
     /** Of what changes from step to step, in pixels. */
     private static final double HEIGHT = 440;
+
     private static final double WIDTH = 632;
 
     private final GrowthViewModel model;
@@ -58,6 +59,7 @@ public final class GrowthDialog {
     private final Map<FieldModel, TextRow> asked = new HashMap<>();
     /** Whether it is looked what that changes; nothing while nobody knows whether that lasts. */
     private final ObservableValue<Optional<Boolean>> looks;
+
     private final Button back;
     private final Button next;
 
@@ -65,12 +67,21 @@ public final class GrowthDialog {
         this.model = model;
         this.texts = model.context().texts();
         this.editor = new NodeEditor(model.nodes(), model.draft(), texts, desktop);
-        this.checks = new PreflightCard(model.nodes(), model.draft(), texts, model.context().clock());
-        this.looks = SteadySign.orNothing(Bindings.createObjectBinding(
-                () -> model.stepProperty().getValue() == Step.REVIEW && model.lookedProperty().getValue().isEmpty() && model.problemsProperty().getValue().isEmpty(),
-                model.stepProperty(), model.lookedProperty(), model.problemsProperty()), on -> on);
+        this.checks = new PreflightCard(
+                model.nodes(), model.draft(), texts, model.context().clock());
+        this.looks = SteadySign.orNothing(
+                Bindings.createObjectBinding(
+                        () -> model.stepProperty().getValue() == Step.REVIEW
+                                && model.lookedProperty().getValue().isEmpty()
+                                && model.problemsProperty().getValue().isEmpty(),
+                        model.stepProperty(),
+                        model.lookedProperty(),
+                        model.problemsProperty()),
+                on -> on);
         this.back = Buttons.of("growth-back", Icon.BACK, texts.get("growth.back"), model::back);
-        this.next = Buttons.says(Buttons.of("growth-next", Icon.NEXT, texts.get("growth.next"), model::next, Styles.ACCENT), texts.get("help.growth-next"));
+        this.next = Buttons.says(
+                Buttons.of("growth-next", Icon.NEXT, texts.get("growth.next"), model::next, Styles.ACCENT),
+                texts.get("help.growth-next"));
         content.setPrefSize(WIDTH, HEIGHT);
         content.setMinHeight(0);
     }
@@ -106,11 +117,13 @@ public final class GrowthDialog {
 
     private void show(Step step) {
         boolean mine = back.getScene() != null;
-        content.getChildren().setAll(switch (step) {
-            case WHERE -> where();
-            case CHECKS -> checks;
-            case REVIEW -> changes();
-        });
+        content.getChildren()
+                .setAll(
+                        switch (step) {
+                            case WHERE -> where();
+                            case CHECKS -> checks;
+                            case REVIEW -> changes();
+                        });
         place.setText(texts.get("growth.step." + step.name().toLowerCase(Locale.ROOT)));
         back.setVisible(step != Step.WHERE);
         back.setManaged(back.isVisible());
@@ -124,8 +137,8 @@ public final class GrowthDialog {
     }
 
     /**
-     * Nobody goes on before they have seen what that changes. A button that is disabled would lose the focus: the one beside it keeps it meanwhile,
-     * and for good where the next press would let the node join.
+     * Nobody goes on before they have seen what that changes. A button that is disabled would lose the focus: the one
+     * beside it keeps it meanwhile, and for good where the next press would let the node join.
      */
     private void may() {
         boolean reviews = model.stepProperty().getValue() == Step.REVIEW;
@@ -162,7 +175,10 @@ public final class GrowthDialog {
     }
 
     private Optional<TextRow> empty() {
-        return model.missing().fieldsProperty().getValue().stream().filter(field -> field.textProperty().get().isEmpty()).findFirst().map(asked::get);
+        return model.missing().fieldsProperty().getValue().stream()
+                .filter(field -> field.textProperty().get().isEmpty())
+                .findFirst()
+                .map(asked::get);
     }
 
     private void seeSecrets() {
@@ -174,15 +190,19 @@ public final class GrowthDialog {
         Label there = Words.of("", "h-small");
         there.setId("growth-there");
         model.thereProperty()
-                .subscribe(found -> there.setText(texts.get(found.map(state -> "growth.there." + state.name().toLowerCase(Locale.ROOT))
-                .orElse("growth.there.unknown"))));
+                .subscribe(found -> there.setText(texts.get(
+                        found.map(state -> "growth.there." + state.name().toLowerCase(Locale.ROOT))
+                                .orElse("growth.there.unknown"))));
         Label quorum = Words.of("", "h-small");
         quorum.setId("growth-quorum");
         model.draft().checkedProperty().subscribe(checked -> {
             ClusterSpec spec = checked.spec();
             quorum.setText(spec == null ? "" : QuorumText.of(spec.quorum(), texts));
-            quorum.setGraphic(spec == null ? null : (spec.quorum().servers() % 2 == 0 ? Icon.WARNING : Icon.OK)
-                    .picture(spec.quorum().servers() % 2 == 0 ? "h-warn" : "h-done"));
+            quorum.setGraphic(
+                    spec == null
+                            ? null
+                            : (spec.quorum().servers() % 2 == 0 ? Icon.WARNING : Icon.OK)
+                                    .picture(spec.quorum().servers() % 2 == 0 ? "h-warn" : "h-done"));
         });
         return Scroll.of(new Column(10, editor, there, quorum));
     }
@@ -200,7 +220,9 @@ public final class GrowthDialog {
             if (on) {
                 rows.getChildren().add(others(Icon.LOOKING, "h-running", texts.get("growth.looking")));
             } else {
-                model.problemsProperty().getValue().forEach(problem -> rows.getChildren().add(new ProblemRow(problem, texts)));
+                model.problemsProperty()
+                        .getValue()
+                        .forEach(problem -> rows.getChildren().add(new ProblemRow(problem, texts)));
                 if (model.missing().lacking()) {
                     rows.getChildren().add(others(Icon.INFO, "h-running", texts.get("growth.unseen")));
                 } else {
@@ -215,12 +237,21 @@ public final class GrowthDialog {
         List<Change> openings = model.openings();
         boolean opens = model.elsewhere() == 0 && !openings.isEmpty();
         String said = opens
-                ? texts.get("cli.add.openings",
-                        Map.of("rules", String.valueOf(openings.size()), "nodes", openings.stream().map(Change::place).distinct()
-                        .collect(Collectors.joining(", "))))
-                : texts.get("cli.add.others", Map.of("changes", String.valueOf(model.elsewhere()), "nodes", model.others()));
-        rows.getChildren().add(others(opens ? Icon.INFO : model.elsewhere() == 0 ? Icon.OK : Icon.ERROR, opens ? "h-running" : model.elsewhere() == 0
-                ? "h-done" : "h-failed", said));
+                ? texts.get(
+                        "cli.add.openings",
+                        Map.of(
+                                "rules",
+                                String.valueOf(openings.size()),
+                                "nodes",
+                                openings.stream().map(Change::place).distinct().collect(Collectors.joining(", "))))
+                : texts.get(
+                        "cli.add.others",
+                        Map.of("changes", String.valueOf(model.elsewhere()), "nodes", model.others()));
+        rows.getChildren()
+                .add(others(
+                        opens ? Icon.INFO : model.elsewhere() == 0 ? Icon.OK : Icon.ERROR,
+                        opens ? "h-running" : model.elsewhere() == 0 ? "h-done" : "h-failed",
+                        said));
         if (!model.everywhere().isEmpty()) {
             Label anew = Words.of(texts.get("cli.add.everywhere", Map.of("objects", model.everywhere())));
             anew.setId("growth-everywhere");
@@ -233,9 +264,13 @@ public final class GrowthDialog {
             waits.setId("growth-later");
             waits.setGraphic(Icon.PENDING.picture("h-muted"));
             rows.getChildren().add(waits);
-            later.stream().filter(problem -> !MissingSecrets.asks(problem)).forEach(problem -> rows.getChildren().add(new ProblemRow(problem, texts)));
+            later.stream()
+                    .filter(problem -> !MissingSecrets.asks(problem))
+                    .forEach(problem -> rows.getChildren().add(new ProblemRow(problem, texts)));
         }
-        rows.getChildren().addAll(new ChangeRows(prepared.plan(), texts).of(model.dryProperty().getValue()));
+        rows.getChildren()
+                .addAll(new ChangeRows(prepared.plan(), texts)
+                        .of(model.dryProperty().getValue()));
     }
 
     private static Label others(Icon icon, String style, String text) {

@@ -11,7 +11,6 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Change;
 import dev.hearth.engine.run.Entry;
 import dev.hearth.engine.run.Event;
-import dev.hearth.engine.run.RunState;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.Network;
 import dev.hearth.port.Preflight;
@@ -40,8 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node for a cluster that stands: where it is, whether it may join, and what that changes. It works on a draft of its own, so that
- * giving up leaves everything as it was, and going back keeps what was entered. Used on the window's thread alone.
+ * A node for a cluster that stands: where it is, whether it may join, and what that changes. It works on a draft of its
+ * own, so that giving up leaves everything as it was, and going back keeps what was entered. Used on the window's
+ * thread alone.
  */
 public final class GrowthViewModel implements Looking.Watcher {
     private static final Logger LOG = LoggerFactory.getLogger(GrowthViewModel.class);
@@ -82,7 +82,8 @@ public final class GrowthViewModel implements Looking.Watcher {
         this.context = context;
         this.main = main;
         this.draft = new DraftModel(context.bench()::check, context.draft().get());
-        PageContext own = new PageContext(context.bench(), draft, context.texts(), context.ui(), context.background(), context.clock());
+        PageContext own = new PageContext(
+                context.bench(), draft, context.texts(), context.ui(), context.background(), context.clock());
         this.nodes = new NodesViewModel(own, this::inspect);
         this.looking = new Looking(context.bench(), context.background(), context.ui());
         this.kit = new KitPassphrase(context, draft);
@@ -90,16 +91,25 @@ public final class GrowthViewModel implements Looking.Watcher {
         nodes.preflight().stateProperty().addListener((all, was, is) -> {
             switch (is.phase()) {
                 case RUNNING -> missing.begin();
-                case RAN -> missing.ask(nodes.preflight().open().stream().flatMap(finding -> Optional.ofNullable(finding.problem()).stream()).toList());
+                case RAN ->
+                    missing.ask(nodes.preflight().open().stream()
+                            .flatMap(finding -> Optional.ofNullable(finding.problem()).stream())
+                            .toList());
                 case NOT_RUN -> {}
             }
         });
         nodes.add();
         // One server more than an odd number bears no more.
-        context.draft().spec().map(ClusterSpec::quorum).filter(quorum -> quorum.highlyAvailable() && quorum.servers() % 2 == 1)
+        context.draft()
+                .spec()
+                .map(ClusterSpec::quorum)
+                .filter(quorum -> quorum.highlyAvailable() && quorum.servers() % 2 == 1)
                 .ifPresent(whole -> nodes.field("nodes.role").textProperty().set("agent"));
         index = draft.get().nodes().size() - 1;
-        context.draft().spec().flatMap(spec -> spec.addresses().forNode()).ifPresent(address -> nodes.field("nodes.host").textProperty().set(address.toString()));
+        context.draft()
+                .spec()
+                .flatMap(spec -> spec.addresses().forNode())
+                .ifPresent(address -> nodes.field("nodes.host").textProperty().set(address.toString()));
         nodes.field("nodes.host").onLeft(this::knock);
         knock();
     }
@@ -128,7 +138,8 @@ public final class GrowthViewModel implements Looking.Watcher {
         there.set(Optional.empty());
         address.ifPresent(asked -> context.background().execute(() -> {
             try {
-                Network.Reach.State found = context.bench().network().tcp(asked, 22, PATIENCE).state();
+                Network.Reach.State found =
+                        context.bench().network().tcp(asked, 22, PATIENCE).state();
                 context.ui().execute(() -> {
                     if (host().equals(asked.toString())) {
                         there.set(Optional.of(found));
@@ -188,7 +199,10 @@ public final class GrowthViewModel implements Looking.Watcher {
         kit.stop();
     }
 
-    /** Passwords of all nodes hold for this one too, unless it has its own: those come last, and what was emptied of them goes first. */
+    /**
+     * Passwords of all nodes hold for this one too, unless it has its own: those come last, and what was emptied of
+     * them goes first.
+     */
     private void handOver() {
         nodes.secrets().handOver(draft.get());
         main.secrets().handOver(draft.get());
@@ -207,7 +221,9 @@ public final class GrowthViewModel implements Looking.Watcher {
         dry.set(Dry.begin());
         looked.set(Optional.empty());
         problems.set(List.of());
-        draft.spec().ifPresent(spec -> looking.begin(() -> context.bench().operations().grow(spec), this));
+        draft.spec()
+                .ifPresent(
+                        spec -> looking.begin(() -> context.bench().operations().grow(spec), this));
     }
 
     @Override
@@ -220,12 +236,20 @@ public final class GrowthViewModel implements Looking.Watcher {
         dry.set(dry.get().with(entries, prepared));
         if (Looking.ended(entries)) {
             postponed = Postponed.of(dry.get().failed(), prepared.plan());
-            List<Problem> refusals = dry.get().failed().entrySet().stream().filter(each -> !postponed.steps().contains(each.getKey())).map(Map.Entry::getValue).toList();
-            missing.ask(Stream.concat(refusals.stream(), postponed.problems().stream()).toList());
+            List<Problem> refusals = dry.get().failed().entrySet().stream()
+                    .filter(each -> !postponed.steps().contains(each.getKey()))
+                    .map(Map.Entry::getValue)
+                    .toList();
+            missing.ask(Stream.concat(refusals.stream(), postponed.problems().stream())
+                    .toList());
             missing.askForKit();
-            List<Problem> found = new ArrayList<>(refusals.stream().filter(problem -> !MissingSecrets.asks(problem)).toList());
+            List<Problem> found = new ArrayList<>(refusals.stream()
+                    .filter(problem -> !MissingSecrets.asks(problem))
+                    .toList());
             if (elsewhere() > 0) {
-                found.add(Problem.blocking(ProblemCode.OTHERS_WOULD_CHANGE, Map.of("found", String.valueOf(elsewhere()), "nodes", others())));
+                found.add(Problem.blocking(
+                        ProblemCode.OTHERS_WOULD_CHANGE,
+                        Map.of("found", String.valueOf(elsewhere()), "nodes", others())));
             }
             problems.set(List.copyOf(found));
             looked.set(planned.map(all -> all.without(postponed.steps())));
@@ -239,26 +263,38 @@ public final class GrowthViewModel implements Looking.Watcher {
 
     /** How many changes there are on the nodes that are there already, but for their firewalls. */
     int elsewhere() {
-        return (int) onOthers().filter(change -> change.verb() != Change.Verb.OPEN).count();
+        return (int)
+                onOthers().filter(change -> change.verb() != Change.Verb.OPEN).count();
     }
 
-    /** Ways that are opened into the nodes that are there already: what was left to Hearth there holds for the newcomer too. */
+    /**
+     * Ways that are opened into the nodes that are there already: what was left to Hearth there holds for the newcomer
+     * too.
+     */
     List<Change> openings() {
         return onOthers().filter(change -> change.verb() == Change.Verb.OPEN).toList();
     }
 
     /** Objects of the cluster whose pods start anew on all nodes. */
     String everywhere() {
-        return dry.get().at("cluster").stream().filter(Change::everywhere).map(Change::subject).collect(Collectors.joining(", "));
+        return dry.get().at("cluster").stream()
+                .filter(Change::everywhere)
+                .map(Change::subject)
+                .collect(Collectors.joining(", "));
     }
 
     private Stream<Change> onOthers() {
-        return context.draft().spec().stream().flatMap(spec -> spec.nodes().stream()).flatMap(node -> dry.get().at(node.name()).stream());
+        return context.draft().spec().stream()
+                .flatMap(spec -> spec.nodes().stream())
+                .flatMap(node -> dry.get().at(node.name()).stream());
     }
 
     /** The nodes that are there already. */
     String others() {
-        return context.draft().spec().stream().flatMap(spec -> spec.nodes().stream()).map(NodeSpec::name).collect(Collectors.joining(", "));
+        return context.draft().spec().stream()
+                .flatMap(spec -> spec.nodes().stream())
+                .map(NodeSpec::name)
+                .collect(Collectors.joining(", "));
     }
 
     private void begin() {
@@ -271,9 +307,14 @@ public final class GrowthViewModel implements Looking.Watcher {
         end();
         begun = true;
         before = context.draft().get();
-        context.draft().ranProperty()
+        context.draft()
+                .ranProperty()
                 .addListener((all, was, is) -> stays = stays
-                || is.filter(run -> run.acted() || run.outcome().filter(Event.Outcome.READY::equals).isPresent()).isPresent());
+                        || is.filter(run -> run.acted()
+                                        || run.outcome()
+                                                .filter(Event.Outcome.READY::equals)
+                                                .isPresent())
+                                .isPresent());
         context.draft().set(draft.get());
         // The machine joins now: no key takes it out of the plan again.
         main.history().forget();
@@ -283,8 +324,8 @@ public final class GrowthViewModel implements Looking.Watcher {
     }
 
     /**
-     * Nobody goes on with what was begun. Where that neither changed anything nor found the node in its place, as while another Hearth is at work,
-     * the node is in no plan: it would be missing in the cluster for good. Blocks.
+     * Nobody goes on with what was begun. Where that neither changed anything nor found the node in its place, as while
+     * another Hearth is at work, the node is in no plan: it would be missing in the cluster for good. Blocks.
      */
     public void left() {
         ClusterStore store = context.bench().clusters();
@@ -311,7 +352,12 @@ public final class GrowthViewModel implements Looking.Watcher {
         return switch (step.get()) {
             case WHERE -> true;
             case CHECKS -> nodes.preflight().stateProperty().get().phase() != PreflightViewModel.Phase.RUNNING;
-            case REVIEW -> missing.answered() || (looked.get().isPresent() && problems.get().isEmpty() && !missing.lacking() && !kit.missing());
+            case REVIEW ->
+                missing.answered()
+                        || (looked.get().isPresent()
+                                && problems.get().isEmpty()
+                                && !missing.lacking()
+                                && !kit.missing());
         };
     }
 

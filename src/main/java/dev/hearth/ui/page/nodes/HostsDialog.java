@@ -49,7 +49,8 @@ final class HostsDialog {
     private HostsDialog(HostsViewModel model, Texts texts) {
         this.model = model;
         this.texts = texts;
-        this.take = Buttons.says(Buttons.of("hosts-take", Icon.ADD, "", model::take, Styles.ACCENT), texts.get("help.host"));
+        this.take = Buttons.says(
+                Buttons.of("hosts-take", Icon.ADD, "", model::take, Styles.ACCENT), texts.get("help.host"));
     }
 
     static Dialog of(HostsViewModel model, Texts texts) {
@@ -71,7 +72,9 @@ final class HostsDialog {
         scroll.setId("hosts-list");
         scroll.setPrefHeight(LIST);
         Button cancel = Buttons.of("hosts-cancel", Icon.CANCELLED, texts.get("aftercare.cancel"), model::close);
-        Button look = Buttons.says(Buttons.of("hosts-look", Icon.LOOKING, texts.get("hosts.look"), model::lookOrStop), texts.get("help.look"));
+        Button look = Buttons.says(
+                Buttons.of("hosts-look", Icon.LOOKING, texts.get("hosts.look"), model::lookOrStop),
+                texts.get("help.look"));
         model.lookingProperty().subscribe(looking -> {
             look.setText(texts.get(looking ? "hosts.look.stop" : "hosts.look"));
             look.setGraphic((looking ? Icon.CANCELLED : Icon.LOOKING).picture());
@@ -81,7 +84,9 @@ final class HostsDialog {
         ObservableValue<Boolean> asks = model.lookingProperty();
         ObservableValue<Boolean> takes = model.takingProperty();
         takes.subscribe(taking -> waiting.setText(texts.get(taking ? "hosts.taking" : "hosts.looking")));
-        waiting.visibleProperty().bind(SteadySign.sign(Bindings.createBooleanBinding(() -> asks.getValue() || takes.getValue(), asks, takes)));
+        waiting.visibleProperty()
+                .bind(SteadySign.sign(
+                        Bindings.createBooleanBinding(() -> asks.getValue() || takes.getValue(), asks, takes)));
         HBox buttons = new HBox(8, look, waiting, Words.gap(), cancel, take);
         buttons.setAlignment(Pos.CENTER_RIGHT);
         unread.visibleProperty().bind(unread.textProperty().isNotEmpty());
@@ -91,20 +96,27 @@ final class HostsDialog {
         card.setPrefWidth(640);
         // What is no machine changes none of them.
         model.pastedProperty().subscribe(text -> unread.setText(unread(model.unread())));
-        model.configuredProperty().subscribe(state -> show(model.candidatesProperty().get()));
+        model.configuredProperty()
+                .subscribe(state -> show(model.candidatesProperty().get()));
         model.candidatesProperty().subscribe(this::show);
         model.chosenProperty()
-                .subscribe(chosen ->
-                take.setText(texts.get(chosen.isEmpty() ? "hosts.title" : chosen.size() == 1 ? "hosts.take.one" : "hosts.take",
-                Map.of("count", String.valueOf(chosen.size())))));
-        take.disableProperty().bind(Bindings.createBooleanBinding(() -> model.chosenProperty().get().isEmpty() || takes.getValue(), model.chosenProperty(), takes));
+                .subscribe(chosen -> take.setText(texts.get(
+                        chosen.isEmpty() ? "hosts.title" : chosen.size() == 1 ? "hosts.take.one" : "hosts.take",
+                        Map.of("count", String.valueOf(chosen.size())))));
+        take.disableProperty()
+                .bind(Bindings.createBooleanBinding(
+                        () -> model.chosenProperty().get().isEmpty() || takes.getValue(),
+                        model.chosenProperty(),
+                        takes));
         return new Dialog("hosts-dialog", card, pasted, model::close);
     }
 
     private void show(List<Candidate> found) {
         List<Node> rows = new ArrayList<>();
         for (Source source : Source.values()) {
-            List<Candidate> some = found.stream().filter(candidate -> candidate.source() == source).toList();
+            List<Candidate> some = found.stream()
+                    .filter(candidate -> candidate.source() == source)
+                    .toList();
             if (!some.isEmpty()) {
                 rows.add(Words.of(texts.get("hosts.source." + source.name().toLowerCase(Locale.ROOT)), "h-medium"));
                 some.forEach(candidate -> rows.add(tick(candidate)));
@@ -112,7 +124,10 @@ final class HostsDialog {
         }
         model.problem().ifPresent(problem -> rows.add(new ProblemRow(problem, texts)));
         if (!model.unjudged().isEmpty()) {
-            rows.add(Words.of(texts.get("hosts.unjudged", Map.of("lines", String.join(", ", model.unjudged()))), "h-small", "h-muted"));
+            rows.add(Words.of(
+                    texts.get("hosts.unjudged", Map.of("lines", String.join(", ", model.unjudged()))),
+                    "h-small",
+                    "h-muted"));
         }
         if (found.stream().noneMatch(candidate -> candidate.source() != Source.PASTED)) {
             rows.add(Words.of(texts.get("hosts.none"), "h-small", "h-muted"));
@@ -128,19 +143,29 @@ final class HostsDialog {
     }
 
     private String unread(List<HostLines.Unread> lines) {
-        String told = lines.stream().limit(TOLD)
-                .map(line -> texts.get("hosts.unread", Map.of("number", String.valueOf(line.number()), "line", line.text())))
+        String told = lines.stream()
+                .limit(TOLD)
+                .map(line ->
+                        texts.get("hosts.unread", Map.of("number", String.valueOf(line.number()), "line", line.text())))
                 .collect(Collectors.joining("\n"));
-        return lines.size() <= TOLD ? told : told + "\n" + texts.get("hosts.unread.more", Map.of("count", String.valueOf(lines.size() - TOLD)));
+        return lines.size() <= TOLD
+                ? told
+                : told + "\n" + texts.get("hosts.unread.more", Map.of("count", String.valueOf(lines.size() - TOLD)));
     }
 
     private CheckBox tick(Candidate candidate) {
         SshHost host = candidate.host();
-        String more = Stream.of(host.key().isEmpty() ? "" : texts.get("hosts.key", Map.of("key", host.key())), host.jump().isEmpty() ? ""
-                : texts.get("hosts.jump", Map.of("jump", host.jump())),
-                host.command() ? texts.get("hosts.command") : "", candidate.there() ? texts.get("hosts.there") : "").filter(text -> !text.isEmpty())
-                        .collect(Collectors.joining(", "));
-        CheckBox tick = new CheckBox(Stream.of(host.alias(), host.destination(), more).filter(text -> !text.isEmpty()).distinct().collect(Collectors.joining("   ")));
+        String more = Stream.of(
+                        host.key().isEmpty() ? "" : texts.get("hosts.key", Map.of("key", host.key())),
+                        host.jump().isEmpty() ? "" : texts.get("hosts.jump", Map.of("jump", host.jump())),
+                        host.command() ? texts.get("hosts.command") : "",
+                        candidate.there() ? texts.get("hosts.there") : "")
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(", "));
+        CheckBox tick = new CheckBox(Stream.of(host.alias(), host.destination(), more)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("   ")));
         tick.setId("host-" + host.host().replace('.', '-'));
         tick.setMnemonicParsing(false);
         tick.setAccessibleText(tick.getText());

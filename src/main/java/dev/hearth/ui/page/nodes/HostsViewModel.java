@@ -35,7 +35,10 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
-/** Machines that the user has written down somewhere, to be taken as nodes: pasted lines, the SSH configuration, and who answers SSH on the LAN. */
+/**
+ * Machines that the user has written down somewhere, to be taken as nodes: pasted lines, the SSH configuration, and who
+ * answers SSH on the LAN.
+ */
 public final class HostsViewModel {
     private final PageContext context;
     private final NodesViewModel nodes;
@@ -64,10 +67,11 @@ public final class HostsViewModel {
         this.look = new Inquiry<>(context.background(), context.ui());
         this.taking = new Inquiry<>(context.background(), context.ui());
         configured.stateProperty().addListener((all, was, is) -> collect());
-        taking.stateProperty().addListener((all, was, is) -> is.answer().ifPresent(found -> {
-            close();
-            enter(List.copyOf(found.keySet()), List.copyOf(found.values()));
-        }));
+        taking.stateProperty()
+                .addListener((all, was, is) -> is.answer().ifPresent(found -> {
+                    close();
+                    enter(List.copyOf(found.keySet()), List.copyOf(found.values()));
+                }));
         look.stateProperty().addListener((all, was, is) -> is.answer().ifPresent(this::looked));
         pasted.addListener((all, was, is) -> collect());
     }
@@ -91,7 +95,9 @@ public final class HostsViewModel {
     /** Whether that is more than a host: several of them, or how to get into one. */
     public static boolean machines(String text) {
         HostLines lines = HostLines.parse(text);
-        return lines.unread().isEmpty() && (lines.hosts().size() > 1 || lines.hosts().stream().anyMatch(host -> !(host.user() + host.port()).isEmpty()));
+        return lines.unread().isEmpty()
+                && (lines.hosts().size() > 1
+                        || lines.hosts().stream().anyMatch(host -> !(host.user() + host.port()).isEmpty()));
     }
 
     public ObservableValue<Boolean> openProperty() {
@@ -107,13 +113,24 @@ public final class HostsViewModel {
         if (look.stateProperty().getValue().asking()) {
             look.forget();
         } else {
-            ClusterDrafts.claims(context.draft().get()).ifPresent(claims -> look.ask(() -> {
-                List<Ipv4> own = context.bench().network().interfaces().stream().map(Network.Interface::address).toList();
-                Claims here = own.stream().filter(claims.subnet()::contains).findFirst()
-                        .map(desktop -> claims.with(Owner.DESKTOP, AddressRange.single(desktop))).orElse(claims);
-                List<Ipv4> others = SweepTargets.of(here).stream().filter(target -> !own.contains(target)).toList();
-                return new Looked(others, context.bench().sweep().look(others, List.of(), done -> {}), !SweepTargets.all(claims.subnet()));
-            }));
+            ClusterDrafts.claims(context.draft().get())
+                    .ifPresent(claims -> look.ask(() -> {
+                        List<Ipv4> own = context.bench().network().interfaces().stream()
+                                .map(Network.Interface::address)
+                                .toList();
+                        Claims here = own.stream()
+                                .filter(claims.subnet()::contains)
+                                .findFirst()
+                                .map(desktop -> claims.with(Owner.DESKTOP, AddressRange.single(desktop)))
+                                .orElse(claims);
+                        List<Ipv4> others = SweepTargets.of(here).stream()
+                                .filter(target -> !own.contains(target))
+                                .toList();
+                        return new Looked(
+                                others,
+                                context.bench().sweep().look(others, List.of(), done -> {}),
+                                !SweepTargets.all(claims.subnet()));
+                    }));
         }
     }
 
@@ -141,7 +158,12 @@ public final class HostsViewModel {
 
     /** Lines of the SSH configuration that only ssh itself could judge. */
     public List<String> unjudged() {
-        return configured.stateProperty().getValue().answer().map(Configured::unjudged).orElse(List.of());
+        return configured
+                .stateProperty()
+                .getValue()
+                .answer()
+                .map(Configured::unjudged)
+                .orElse(List.of());
     }
 
     /** Pasted lines that are no machine. */
@@ -172,32 +194,58 @@ public final class HostsViewModel {
     private void collect() {
         List<Candidate> found = new ArrayList<>();
         HostLines.parse(pasted.get()).hosts().forEach(host -> add(found, Source.PASTED, host));
-        configured.stateProperty().getValue().answer().map(Configured::hosts).orElse(List.of()).forEach(host -> add(found, Source.CONFIGURED, host));
-        context.draft().seenProperty().get().ssh()
-                .forEach(one -> add(found, Source.SEEN, new SshHost(one.name().split("\\.", 2)[0], one.address().toString(), "", "", "", "", false)));
+        configured
+                .stateProperty()
+                .getValue()
+                .answer()
+                .map(Configured::hosts)
+                .orElse(List.of())
+                .forEach(host -> add(found, Source.CONFIGURED, host));
+        context.draft()
+                .seenProperty()
+                .get()
+                .ssh()
+                .forEach(one -> add(
+                        found,
+                        Source.SEEN,
+                        new SshHost(one.name().split("\\.", 2)[0], one.address().toString(), "", "", "", "", false)));
         Set<SshHost> before = Set.copyOf(chosen.get());
-        List<SshHost> known = candidates.get().stream().filter(some -> some.source() == Source.PASTED).map(Candidate::host).toList();
+        List<SshHost> known = candidates.get().stream()
+                .filter(some -> some.source() == Source.PASTED)
+                .map(Candidate::host)
+                .toList();
         // What was pasted is wanted; of the others the user says which.
         chosen.set(new LinkedHashSet<>(found.stream()
-                .filter(some -> !some.there() && (before.contains(some.host()) || (some.source() == Source.PASTED && !known.contains(some.host()))))
-                .map(Candidate::host).toList()));
+                .filter(some -> !some.there()
+                        && (before.contains(some.host())
+                                || (some.source() == Source.PASTED && !known.contains(some.host()))))
+                .map(Candidate::host)
+                .toList()));
         candidates.set(List.copyOf(found));
     }
 
     /** Whoever is written down twice stands where the user wrote him. */
     private void add(List<Candidate> found, Source source, SshHost host) {
-        if (found.stream().noneMatch(some -> some.host().host().equals(host.host()) && some.host().port().equals(host.port()))) {
-            found.add(new Candidate(source, host, context.draft().get().nodes().stream()
-                    .anyMatch(node -> node.host().strip().equals(host.host()) || node.address().strip().equals(host.host()))));
+        if (found.stream()
+                .noneMatch(some -> some.host().host().equals(host.host())
+                        && some.host().port().equals(host.port()))) {
+            found.add(new Candidate(
+                    source,
+                    host,
+                    context.draft().get().nodes().stream()
+                            .anyMatch(node -> node.host().strip().equals(host.host())
+                                    || node.address().strip().equals(host.host()))));
         }
     }
 
     /**
-     * Makes nodes of those that are chosen, in the place of nodes that have no host yet, and closes. Before that names are looked up for their
-     * addresses, which can take some seconds.
+     * Makes nodes of those that are chosen, in the place of nodes that have no host yet, and closes. Before that names
+     * are looked up for their addresses, which can take some seconds.
      */
     public void take() {
-        List<Candidate> taken = candidates.get().stream().filter(some -> chosen.get().contains(some.host())).toList();
+        List<Candidate> taken = candidates.get().stream()
+                .filter(some -> chosen.get().contains(some.host()))
+                .toList();
         taking.ask(() -> {
             Map<Candidate, String> addresses = new LinkedHashMap<>();
             for (Candidate some : taken) {
@@ -214,7 +262,13 @@ public final class HostsViewModel {
 
     /** Of a host that is a name; behind a jump host only that one could tell. */
     private String address(SshHost host) throws InterruptedException {
-        return Ipv4.parse(host.host()).isPresent() || !host.jump().isEmpty() ? "" : context.bench().network().resolve(host.host()).map(Ipv4::toString).orElse("");
+        return Ipv4.parse(host.host()).isPresent() || !host.jump().isEmpty()
+                ? ""
+                : context.bench()
+                        .network()
+                        .resolve(host.host())
+                        .map(Ipv4::toString)
+                        .orElse("");
     }
 
     private void enter(List<Candidate> candidates, List<String> addresses) {
@@ -227,9 +281,16 @@ public final class HostsViewModel {
         for (int i = 0; i < taken.size(); i++) {
             int blank = all.stream().map(node -> node.host().isBlank()).toList().indexOf(true);
             Node place = blank < 0 ? new Node("", "", "", "server", "", Ssh.empty()) : all.get(blank);
-            SshHost way = candidates.get(i).source() == Source.CONFIGURED ? asSshHasIt(taken.get(i), shared) : taken.get(i);
-            Node node = new Node(name(way, place, all), way.host(), addresses.get(i), place.role(), place.networkInterface(),
-                    own(way, shared, place.ssh()), place.adopted());
+            SshHost way =
+                    candidates.get(i).source() == Source.CONFIGURED ? asSshHasIt(taken.get(i), shared) : taken.get(i);
+            Node node = new Node(
+                    name(way, place, all),
+                    way.host(),
+                    addresses.get(i),
+                    place.role(),
+                    place.networkInterface(),
+                    own(way, shared, place.ssh()),
+                    place.adopted());
             if (blank < 0) {
                 all.add(node);
             } else {
@@ -237,14 +298,20 @@ public final class HostsViewModel {
             }
             first = first < 0 ? all.indexOf(node) : first;
         }
-        nodes.history().step(() -> context.draft().edit(some -> some.withSsh(shared).withNodes(all)));
+        nodes.history()
+                .step(() -> context.draft().edit(some -> some.withSsh(shared).withNodes(all)));
         nodes.select(first);
     }
 
     /** What all of them have in common and nobody has entered yet holds for all nodes. */
     private static Ssh shared(Ssh ssh, List<SshHost> taken) {
-        return new Ssh(common(ssh.user(), taken.stream().map(SshHost::user)), common(ssh.port(), taken.stream().map(SshHost::port)), ssh.login(),
-                common(ssh.key(), taken.stream().map(SshHost::key)), ssh.sudo(), common(ssh.jump(), taken.stream().map(SshHost::jump)));
+        return new Ssh(
+                common(ssh.user(), taken.stream().map(SshHost::user)),
+                common(ssh.port(), taken.stream().map(SshHost::port)),
+                ssh.login(),
+                common(ssh.key(), taken.stream().map(SshHost::key)),
+                ssh.sudo(),
+                common(ssh.jump(), taken.stream().map(SshHost::jump)));
     }
 
     private static String common(String entered, Stream<String> texts) {
@@ -255,9 +322,14 @@ public final class HostsViewModel {
     /** Where the SSH configuration says nothing, ssh does as always, whatever holds for the other nodes. */
     private static SshHost asSshHasIt(SshHost host, Ssh shared) {
         boolean byKey = shared.login().isBlank() || shared.login().equals("key");
-        return new SshHost(host.alias(), host.host(), host.user(), said(host.port(), shared.port(), "22"), byKey
-                ? said(host.key(), shared.key(), KeyFiles.USUAL) : host.key(),
-                host.command() ? host.jump() : said(host.jump(), shared.jump(), "none"), host.command());
+        return new SshHost(
+                host.alias(),
+                host.host(),
+                host.user(),
+                said(host.port(), shared.port(), "22"),
+                byKey ? said(host.key(), shared.key(), KeyFiles.USUAL) : host.key(),
+                host.command() ? host.jump() : said(host.jump(), shared.jump(), "none"),
+                host.command());
     }
 
     private static String said(String own, String shared, String usual) {
@@ -265,8 +337,12 @@ public final class HostsViewModel {
     }
 
     private static Ssh own(SshHost host, Ssh shared, Ssh before) {
-        return new Ssh(over(host.user(), shared.user(), before.user()), over(host.port(), shared.port(), before.port()),
-                host.key().isEmpty() || host.key().equals(shared.key()) ? before.login() : "key", over(host.key(), shared.key(), before.key()), before.sudo(),
+        return new Ssh(
+                over(host.user(), shared.user(), before.user()),
+                over(host.port(), shared.port(), before.port()),
+                host.key().isEmpty() || host.key().equals(shared.key()) ? before.login() : "key",
+                over(host.key(), shared.key(), before.key()),
+                before.sudo(),
                 over(host.jump(), shared.jump(), before.jump()));
     }
 
@@ -277,7 +353,8 @@ public final class HostsViewModel {
     /** Its alias where Kubernetes can have it as a name; else the name that its place has, or the next free one. */
     private static String name(SshHost host, Node place, List<Node> all) {
         String alias = host.alias().toLowerCase(Locale.ROOT);
-        if (alias.matches("[a-z]([a-z0-9-]{0,40}[a-z0-9])?") && all.stream().noneMatch(node -> node.name().equals(alias))) {
+        if (alias.matches("[a-z]([a-z0-9-]{0,40}[a-z0-9])?")
+                && all.stream().noneMatch(node -> node.name().equals(alias))) {
             return alias;
         }
         return place.name().isEmpty() ? NodeTexts.free(all) : place.name();

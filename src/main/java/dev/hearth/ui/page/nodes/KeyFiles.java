@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** Looks at the key files that are named: what is wrong with one is told at its field, and a locked one asks for its passphrase. */
+/**
+ * Looks at the key files that are named: what is wrong with one is told at its field, and a locked one asks for its
+ * passphrase.
+ */
 final class KeyFiles {
     static final String USUAL = "~/.ssh/id_ed25519";
     /** Only its passphrase belongs to a node, and that is not needed for looking. */
@@ -31,8 +34,11 @@ final class KeyFiles {
 
     KeyFiles(PageContext context) {
         this.context = context;
-        context.draft().draftProperty().addListener((all, was, is) -> List.copyOf(said.entrySet()).stream()
-                .filter(one -> !used(is, one.getKey(), one.getValue())).forEach(one -> say(one.getKey(), one.getValue(), List.of())));
+        context.draft()
+                .draftProperty()
+                .addListener((all, was, is) -> List.copyOf(said.entrySet()).stream()
+                        .filter(one -> !used(is, one.getKey(), one.getValue()))
+                        .forEach(one -> say(one.getKey(), one.getValue(), List.of())));
     }
 
     /** Paths of keys that are known to be locked. */
@@ -56,7 +62,8 @@ final class KeyFiles {
             try {
                 KeyFile file = new KeyFile(path, ANY);
                 asks = context.bench().hosts().locked(file);
-                wrong = context.bench().hosts().exposed(file).map(problem -> problem.at(field)).stream().toList();
+                wrong = context.bench().hosts().exposed(file).map(problem -> problem.at(field)).stream()
+                        .toList();
             } catch (ProblemException e) {
                 wrong = List.of(e.problem().at(field));
             }
@@ -80,11 +87,14 @@ final class KeyFiles {
     /** Whether somebody logs in with that file because of what stands at the field. */
     private static boolean used(ClusterDraft draft, Field field, String path) {
         Ssh all = draft.ssh();
-        Ssh here = IntStream.range(0, draft.nodes().size()).filter(index -> Field.node(index, "ssh.key").equals(field))
-                .mapToObj(index -> draft.nodes().get(index).ssh()).findFirst()
+        Ssh here = IntStream.range(0, draft.nodes().size())
+                .filter(index -> Field.node(index, "ssh.key").equals(field))
+                .mapToObj(index -> draft.nodes().get(index).ssh())
+                .findFirst()
                 .orElse(field.path().startsWith("nodes") ? Ssh.empty() : all);
         String login = here.login().isBlank() ? all.login() : here.login();
-        return path(here.key()).equals(path) && (login.isBlank() || login.strip().equals("key"));
+        return path(here.key()).equals(path)
+                && (login.isBlank() || login.strip().equals("key"));
     }
 
     private void mark(String path, boolean asks) {

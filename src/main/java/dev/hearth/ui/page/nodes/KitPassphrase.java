@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A plan that changes is written into the recovery kit anew, so its passphrase is asked for before anything is begun, and the kit that
- * is there is opened with it: a run would come to it only after the node has joined.
+ * A plan that changes is written into the recovery kit anew, so its passphrase is asked for before anything is begun,
+ * and the kit that is there is opened with it: a run would come to it only after the node has joined.
  */
 final class KitPassphrase {
     static final String PATH = "growth.passphrase";
@@ -89,7 +89,10 @@ final class KitPassphrase {
     }
 
     private Optional<Path> kit() {
-        return draft.spec().map(ClusterSpec::platform).map(PlatformSpec::recovery).map(recovery -> Path.of(recovery.file()));
+        return draft.spec()
+                .map(ClusterSpec::platform)
+                .map(PlatformSpec::recovery)
+                .map(recovery -> Path.of(recovery.file()));
     }
 
     private Optional<Secret> given() {

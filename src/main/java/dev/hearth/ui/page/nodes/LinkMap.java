@@ -25,12 +25,13 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 
 /**
- * How well each node reaches each other: word, picture and ground tell good from bad, the figures say how good. Where there is no room for that, a
- * picture and the round trip are left, and the rest is said of each when it is pointed at.
+ * How well each node reaches each other: word, picture and ground tell good from bad, the figures say how good. Where
+ * there is no room for that, a picture and the round trip are left, and the rest is said of each when it is pointed at.
  */
 final class LinkMap extends Column {
     /** Round trips in one home take less, in milliseconds; etcd asks for less than the second. */
     private static final double QUICK = 3;
+
     private static final double SLOW = 10;
     /** So many nodes have room for two figures in a line. */
     private static final int WIDE = 2;
@@ -40,6 +41,7 @@ final class LinkMap extends Column {
     private final GridPane grid = new GridPane(6, 6);
     /** What stands in each cell, by whether there is room. */
     private final List<Consumer<Boolean>> cells = new ArrayList<>();
+
     private boolean folded;
     /** The width that all words need; known once they were styled. */
     private double enough;
@@ -63,11 +65,14 @@ final class LinkMap extends Column {
         }
 
         static Heat of(Link link) {
-            if (!link.shut().isEmpty() || link.lostPercent().filter(lost -> lost == 100).isPresent()) {
+            if (!link.shut().isEmpty()
+                    || link.lostPercent().filter(lost -> lost == 100).isPresent()) {
                 return SHUT;
             } else if (link.rttMillis().isEmpty() && link.open().isEmpty()) {
                 return UNKNOWN;
-            } else if (!link.whole() || link.lostPercent().filter(lost -> lost > 0).isPresent() || link.rttMillis().filter(rtt -> rtt > SLOW).isPresent()) {
+            } else if (!link.whole()
+                    || link.lostPercent().filter(lost -> lost > 0).isPresent()
+                    || link.rttMillis().filter(rtt -> rtt > SLOW).isPresent()) {
                 return POOR;
             }
             return link.rttMillis().filter(rtt -> rtt > QUICK).isPresent() ? FAIR : GOOD;
@@ -92,7 +97,10 @@ final class LinkMap extends Column {
             grid.add(head, at + 1, 0);
             grid.add(Words.line(nodes.get(at), "h-small", "h-strong"), 0, at + 1);
         }
-        links.forEach(link -> grid.add(cell(link, nodes.size() > WIDE ? "\n" : ", "), nodes.indexOf(link.to()) + 1, nodes.indexOf(link.from()) + 1));
+        links.forEach(link -> grid.add(
+                cell(link, nodes.size() > WIDE ? "\n" : ", "),
+                nodes.indexOf(link.to()) + 1,
+                nodes.indexOf(link.from()) + 1));
         getChildren().addAll(title, grid);
     }
 
@@ -117,16 +125,34 @@ final class LinkMap extends Column {
         Heat heat = Heat.of(link);
         Label word = Words.line(texts.get("link." + heat.id()), "h-small", "h-medium");
         word.setGraphic(heat.icon.picture());
-        List<String> way = Stream.of(link.rttMillis().map(rtt -> texts.get("link.rtt", Map.of("rtt", figure(rtt)))),
-                link.lostPercent().map(lost -> texts.get("link.lost", Map.of("lost", String.valueOf(lost))))).flatMap(Optional::stream).toList();
+        List<String> way = Stream.of(
+                        link.rttMillis().map(rtt -> texts.get("link.rtt", Map.of("rtt", figure(rtt)))),
+                        link.lostPercent().map(lost -> texts.get("link.lost", Map.of("lost", String.valueOf(lost)))))
+                .flatMap(Optional::stream)
+                .toList();
         int all = link.open().size() + link.shut().size();
-        List<String> size = Stream.of(Optional.of(all).filter(some -> some > 0)
-                .map(some -> texts.get("link.ports", Map.of("open", String.valueOf(link.open().size()), "all", String.valueOf(some)))),
-                link.mtu().map(mtu -> texts.get("link.mtu", Map.of("mtu", link.whole() ? String.valueOf(mtu) : "< " + mtu)))).flatMap(Optional::stream).toList();
+        List<String> size = Stream.of(
+                        Optional.of(all)
+                                .filter(some -> some > 0)
+                                .map(some -> texts.get(
+                                        "link.ports",
+                                        Map.of(
+                                                "open",
+                                                String.valueOf(link.open().size()),
+                                                "all",
+                                                String.valueOf(some)))),
+                        link.mtu()
+                                .map(mtu -> texts.get(
+                                        "link.mtu", Map.of("mtu", link.whole() ? String.valueOf(mtu) : "< " + mtu))))
+                .flatMap(Optional::stream)
+                .toList();
         VBox cell = new Column(0, word);
-        Stream.of(way, size).filter(some -> !some.isEmpty()).forEach(some -> cell.getChildren().add(Words.line(String.join(between, some), "h-small", "h-mono")));
+        Stream.of(way, size)
+                .filter(some -> !some.isEmpty())
+                .forEach(some -> cell.getChildren().add(Words.line(String.join(between, some), "h-small", "h-mono")));
         cell.getChildren().forEach(line -> ((Label) line).setMinWidth(USE_PREF_SIZE));
-        List<Node> figures = List.copyOf(cell.getChildren().subList(1, cell.getChildren().size()));
+        List<Node> figures =
+                List.copyOf(cell.getChildren().subList(1, cell.getChildren().size()));
         cells.add(small -> {
             word.setText(small ? link.rttMillis().map(LinkMap::figure).orElse("") : texts.get("link." + heat.id()));
             word.setContentDisplay(small ? ContentDisplay.TOP : ContentDisplay.LEFT);
@@ -134,9 +160,16 @@ final class LinkMap extends Column {
             figures.forEach(line -> line.setManaged(!small));
         });
         cell.getStyleClass().addAll("h-heat", "h-heat-" + heat.id());
-        String said = Stream.of(List.of(texts.get("link.said", Map.of("from", link.from(), "to", link.to(), "word", word.getText()))), way, size,
-                link.shut().isEmpty() ? List.<String>of() : List.of(texts.get("link.closed", Map.of("ports", String.join(", ", link.shut())))))
-                .flatMap(List::stream).collect(Collectors.joining(", "));
+        String said = Stream.of(
+                        List.of(texts.get(
+                                "link.said", Map.of("from", link.from(), "to", link.to(), "word", word.getText()))),
+                        way,
+                        size,
+                        link.shut().isEmpty()
+                                ? List.<String>of()
+                                : List.of(texts.get("link.closed", Map.of("ports", String.join(", ", link.shut())))))
+                .flatMap(List::stream)
+                .collect(Collectors.joining(", "));
         cell.setAccessibleRole(AccessibleRole.TEXT);
         cell.setAccessibleText(said);
         Hint.on(cell, said);

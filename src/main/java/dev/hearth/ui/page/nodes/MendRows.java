@@ -20,7 +20,10 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 
-/** What Hearth can do about a finding, in the very lines that it would run or write, and the button that leaves it to Hearth or takes that back. */
+/**
+ * What Hearth can do about a finding, in the very lines that it would run or write, and the button that leaves it to
+ * Hearth or takes that back.
+ */
 final class MendRows extends Column {
     /** Lines of one offer that are shown without being asked for; one more is shown rather than folded. */
     private static final int SHOWN = 3;
@@ -43,7 +46,11 @@ final class MendRows extends Column {
         this.model = model;
         this.texts = texts;
         this.title = title;
-        offers.forEach(offer -> rows.put(offer, row(offer, "mend-" + (check + "-" + offer.id()).replace('/', '-').replace('.', '-'))));
+        offers.forEach(offer -> rows.put(
+                offer,
+                row(
+                        offer,
+                        "mend-" + (check + "-" + offer.id()).replace('/', '-').replace('.', '-'))));
         model.draftProperty().addListener(new WeakInvalidationListener(follows));
         show();
     }
@@ -56,13 +63,20 @@ final class MendRows extends Column {
         more.setMinWidth(USE_PREF_SIZE);
         more.setVisible(folds);
         more.setManaged(folds);
-        Button button = Buttons.says(Buttons.of(id, Icon.PROPOSE, "", () -> model.mend(offer, !model.mends(offer))), texts.get("help.mend"));
+        Button button = Buttons.says(
+                Buttons.of(id, Icon.PROPOSE, "", () -> model.mend(offer, !model.mends(offer))), texts.get("help.mend"));
         Label word = Words.line(texts.get("preflight.mend.chosen"), "h-done", "h-medium");
         word.setGraphic(Icon.SPANNER.picture("h-done"));
         word.managedProperty().bind(word.visibleProperty());
         HBox foot = new HBox(10, button, word);
         foot.setAlignment(Pos.CENTER_LEFT);
-        getChildren().add(new Column(4, Words.of(texts.get("preflight.mend.lines", Map.of("node", offer.node())), "h-small", "h-muted"), lines, more, foot));
+        getChildren()
+                .add(new Column(
+                        4,
+                        Words.of(texts.get("preflight.mend.lines", Map.of("node", offer.node())), "h-small", "h-muted"),
+                        lines,
+                        more,
+                        foot));
         return new Row(button, word, lines, more);
     }
 
@@ -74,8 +88,13 @@ final class MendRows extends Column {
             row.button().setAccessibleText(row.button().getText() + ": " + title + ", " + offer.node());
             row.word().setVisible(chosen);
             boolean all = open.contains(offer) || offer.lines().size() <= SHOWN + 1;
-            row.lines().setText(String.join("\n", all ? offer.lines() : offer.lines().subList(0, SHOWN)));
-            row.more().setText(texts.get(all ? "preflight.mend.less" : "preflight.mend.more", Map.of("count", String.valueOf(offer.lines().size() - SHOWN))));
+            row.lines()
+                    .setText(String.join(
+                            "\n", all ? offer.lines() : offer.lines().subList(0, SHOWN)));
+            row.more()
+                    .setText(texts.get(
+                            all ? "preflight.mend.less" : "preflight.mend.more",
+                            Map.of("count", String.valueOf(offer.lines().size() - SHOWN))));
             row.more().setGraphic((all ? Icon.FOLD : Icon.UNFOLD).picture());
             row.more().setAccessibleText(row.more().getText() + ": " + title + ", " + offer.node());
         });

@@ -17,8 +17,8 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * Secrets that the checks or a look were refused for want of, as fields where they are asked for. What is typed goes into the field of the page that
- * has it otherwise: it is known there too, whatever becomes of the node.
+ * Secrets that the checks or a look were refused for want of, as fields where they are asked for. What is typed goes
+ * into the field of the page that has it otherwise: it is known there too, whatever becomes of the node.
  */
 final class MissingSecrets {
     private static final String SOURCE = "missing";
@@ -52,7 +52,8 @@ final class MissingSecrets {
     }
 
     /**
-     * Asks for what a look was refused for want of; once asked for it stays a question, because it may be wrong. What does not block can do without.
+     * Asks for what a look was refused for want of; once asked for it stays a question, because it may be wrong. What
+     * does not block can do without.
      */
     void ask(List<Problem> refusals) {
         List<Problem> told = new ArrayList<>();
@@ -82,7 +83,10 @@ final class MissingSecrets {
         fields.set(List.copyOf(all));
     }
 
-    /** Whether a field here is the answer to a problem; where the plan says that nobody asks for a password, the plan is wrong. */
+    /**
+     * Whether a field here is the answer to a problem; where the plan says that nobody asks for a password, the plan is
+     * wrong.
+     */
     static boolean asks(Problem problem) {
         return Withheld.secret(problem) && !Withheld.unasked(problem);
     }

@@ -47,8 +47,16 @@ final class NodeEditor extends Column {
         own = new OwnSsh(model, texts, desktop);
         test = Buttons.of("test-connection", Icon.KEY, texts.get("nodes.test"), model::testOrStop);
         Buttons.says(test, texts.get("help.test-connection"));
-        card = new Card(Icon.NODE, "", row("nodes.name"), row("nodes.host"), row("nodes.address"),
-                new ChoiceRow(model.field("nodes.role"), "nodes.role", texts, "server", "agent"), own, result).withTools(test);
+        card = new Card(
+                        Icon.NODE,
+                        "",
+                        row("nodes.name"),
+                        row("nodes.host"),
+                        row("nodes.address"),
+                        new ChoiceRow(model.field("nodes.role"), "nodes.role", texts, "server", "agent"),
+                        own,
+                        result)
+                .withTools(test);
         card.setSpacing(7);
         getChildren().add(card);
         rows.get(HOST).input().setTextFormatter(new TextFormatter<>(this::pasted));
@@ -60,9 +68,15 @@ final class NodeEditor extends Column {
 
     /** Machines are more than a host: they are shown for choosing, whether keys or the menu paste them. */
     private TextFormatter.Change pasted(TextFormatter.Change change) {
-        String text = change.getText().length() < 2 ? "" : Optional.ofNullable(Clipboard.getSystemClipboard().getString()).orElse("");
+        String text = change.getText().length() < 2
+                ? ""
+                : Optional.ofNullable(Clipboard.getSystemClipboard().getString())
+                        .orElse("");
         // The field takes no ends of lines.
-        if (HostsViewModel.machines(text) && text.lines().collect(Collectors.joining()).equals(change.getText().lines().collect(Collectors.joining()))) {
+        if (HostsViewModel.machines(text)
+                && text.lines()
+                        .collect(Collectors.joining())
+                        .equals(change.getText().lines().collect(Collectors.joining()))) {
             change.setRange(change.getRangeStart(), change.getRangeStart());
             change.setText("");
             UiThread.later(() -> model.hosts().open(text));
@@ -98,8 +112,15 @@ final class NodeEditor extends Column {
         int index = model.selectedProperty().get();
         boolean there = index >= 0 && index < draft.get().nodes().size();
         setDisable(!there);
-        card.title().setText(there ? texts.get("nodes.editor.title", Map.of("name", draft.get().nodes().get(index).name()))
-                : texts.get("nodes.none"));
+        card.title()
+                .setText(
+                        there
+                                ? texts.get(
+                                        "nodes.editor.title",
+                                        Map.of(
+                                                "name",
+                                                draft.get().nodes().get(index).name()))
+                                : texts.get("nodes.none"));
         result.getChildren().clear();
         if (there) {
             Node node = draft.get().nodes().get(index);

@@ -28,9 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class NodeTable extends TableView<Node> {
     /** From these widths on there is room for a column, in pixels. */
     private static final double ROLE = 420;
+
     private static final double SSH = 500;
-    /** Not 80: that is the toolkit's own width, in whose place it measures cell by cell as soon as the table is in a window. */
+    /**
+     * Not 80: that is the toolkit's own width, in whose place it measures cell by cell as soon as the table is in a
+     * window.
+     */
     private static final double SHORT = 82;
+
     private static final int ROLE_AT = 2;
     private static final int SSH_AT = 3;
 
@@ -38,14 +43,17 @@ final class NodeTable extends TableView<Node> {
     private final Texts texts;
     /** By node name. */
     private final ObservableValue<Map<String, Connection>> connections;
+
     private boolean showing;
 
     NodeTable(NodesViewModel model, DraftModel draft, Texts texts) {
         this.model = model;
         this.texts = texts;
         ObservableMap<String, Connection> states = model.connections().states();
-        connections = SteadySign.of(Bindings.createObjectBinding(() -> Map.copyOf(states), states),
-                all -> all.containsValue(Connection.of(Connection.State.TESTING)), Map.of());
+        connections = SteadySign.of(
+                Bindings.createObjectBinding(() -> Map.copyOf(states), states),
+                all -> all.containsValue(Connection.of(Connection.State.TESTING)),
+                Map.of());
         setId("node-table");
         setAccessibleText(texts.get("nodes.table"));
         getStyleClass().addAll(Styles.DENSE, Tweaks.EDGE_TO_EDGE);
@@ -53,10 +61,25 @@ final class NodeTable extends TableView<Node> {
         setColumnResizePolicy(Widths::share);
         getColumns().add(column("nodes.column.name", 100, node -> Words.line(node.name(), "h-strong")));
         getColumns().add(column("nodes.column.host", 140, node -> Words.line(node.host(), "h-mono")));
-        getColumns().add(column("nodes.column.role", SHORT, node -> Words.line(texts.get("input.nodes.role." + (node.role().isEmpty() ? "server" : node.role())))));
-        getColumns().add(column("nodes.column.ssh", SHORT, node -> Words.line(texts.get(
-                model.usesOwn(draft.get().nodes().indexOf(node)) ? "nodes.ssh.own" : "nodes.ssh.defaults"))));
-        getColumns().add(column("nodes.column.connection", 160, node -> connection(connections.getValue().getOrDefault(node.name(), Connection.UNTESTED))));
+        getColumns()
+                .add(column(
+                        "nodes.column.role",
+                        SHORT,
+                        node -> Words.line(
+                                texts.get("input.nodes.role." + (node.role().isEmpty() ? "server" : node.role())))));
+        getColumns()
+                .add(column(
+                        "nodes.column.ssh",
+                        SHORT,
+                        node -> Words.line(texts.get(
+                                model.usesOwn(draft.get().nodes().indexOf(node))
+                                        ? "nodes.ssh.own"
+                                        : "nodes.ssh.defaults"))));
+        getColumns()
+                .add(column(
+                        "nodes.column.connection",
+                        160,
+                        node -> connection(connections.getValue().getOrDefault(node.name(), Connection.UNTESTED))));
         // Cells that come while a layout goes on would be laid out before they have their style.
         widthProperty().addListener((all, was, is) -> UiThread.later(this::fit));
         draft.draftProperty().addListener((all, was, is) -> show(is.nodes()));

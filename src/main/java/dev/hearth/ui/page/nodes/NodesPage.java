@@ -29,6 +29,7 @@ import javafx.scene.layout.VBox;
 public final class NodesPage implements Page {
     /** Of the table, in pixels; and for how many nodes it has room. */
     private static final double HEAD = 36;
+
     private static final double ROW = 28;
     private static final int FEWEST = 3;
     private static final int MOST = 7;
@@ -45,12 +46,15 @@ public final class NodesPage implements Page {
         this.access = new AccessCard(model, draft, texts, desktop);
         this.preflight = new PreflightCard(model, draft, texts, clock);
         NodeTable table = new NodeTable(model, draft, texts);
-        table.minHeightProperty().bind(draft.draftProperty().map(some -> HEAD + ROW * Math.clamp(some.nodes().size(), FEWEST, MOST)));
+        table.minHeightProperty()
+                .bind(draft.draftProperty()
+                        .map(some -> HEAD + ROW * Math.clamp(some.nodes().size(), FEWEST, MOST)));
         table.prefHeightProperty().bind(table.minHeightProperty());
         UndoButtons undo = new UndoButtons("nodes", model.history(), texts);
         Button remove = Buttons.of("remove-node", Icon.REMOVE, texts.get("nodes.remove"), model::remove, Styles.FLAT);
         Buttons.says(remove, texts.get("help.remove-node"));
-        remove.disableProperty().bind(draft.draftProperty().map(some -> some.nodes().isEmpty()));
+        remove.disableProperty()
+                .bind(draft.draftProperty().map(some -> some.nodes().isEmpty()));
         undo.setMinWidth(HBox.USE_PREF_SIZE);
         remove.setMinWidth(HBox.USE_PREF_SIZE);
         QuorumLine quorum = new QuorumLine(draft, texts);
@@ -58,7 +62,14 @@ public final class NodesPage implements Page {
         HBox under = new HBox(4, quorum, undo, remove);
         under.setAlignment(Pos.CENTER_LEFT);
         Card nodes = new Card(Icon.NODES, texts.get("nodes.title"), table, under)
-                .withTools(Buttons.says(Buttons.of("hosts", Icon.LIST, texts.get("nodes.hosts"), () -> model.hosts().open("")), texts.get("help.hosts")),
+                .withTools(
+                        Buttons.says(
+                                Buttons.of(
+                                        "hosts",
+                                        Icon.LIST,
+                                        texts.get("nodes.hosts"),
+                                        () -> model.hosts().open("")),
+                                texts.get("help.hosts")),
                         Buttons.of("add-node", Icon.ADD, texts.get("nodes.add"), model::add));
         VBox left = new Column(16, nodes, preflight);
         // A box with one line in it is as high as its line.

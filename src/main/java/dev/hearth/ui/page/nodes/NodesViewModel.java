@@ -4,7 +4,6 @@ package dev.hearth.ui.page.nodes;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.cluster.ClusterDraft.Ssh;
-import dev.hearth.domain.cluster.Decisions;
 import dev.hearth.domain.problem.Field;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.Preflight;
@@ -16,14 +15,11 @@ import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageLogic;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javafx.beans.property.IntegerProperty;
@@ -70,8 +66,13 @@ public final class NodesViewModel implements PageLogic {
         this.secrets = new Secrets(context.bench().secrets());
         this.fields = new NodeFields(model, selected, secrets).all();
         this.beside = new OwnSettings(secrets);
-        this.history = new History<>(model, draft -> new Entered(draft.ssh(), draft.nodes(), draft.decisions().withOwn(Set.of())),
-                (draft, is) -> draft.withSsh(is.ssh()).withNodes(is.nodes()).withDecisions(is.decisions().withOwn(draft.decisions().own())));
+        this.history = new History<>(
+                model,
+                draft -> new Entered(
+                        draft.ssh(), draft.nodes(), draft.decisions().withOwn(Set.of())),
+                (draft, is) -> draft.withSsh(is.ssh())
+                        .withNodes(is.nodes())
+                        .withDecisions(is.decisions().withOwn(draft.decisions().own())));
         history.follows(Entered::after);
         history.ahead((was, is) -> beside.follow(was.nodes(), is.nodes()));
         model.onFollowing((was, is) -> beside.follow(was.nodes(), is.nodes()));
@@ -133,8 +134,11 @@ public final class NodesViewModel implements PageLogic {
 
     @Override
     public ObservableValue<String> summary() {
-        return model.draftProperty().map(draft -> context.texts().get(draft.nodes().size() == 1 ? "nodes.summary.one" : "nodes.summary",
-                Map.of("count", String.valueOf(draft.nodes().size()))));
+        return model.draftProperty()
+                .map(draft -> context.texts()
+                        .get(
+                                draft.nodes().size() == 1 ? "nodes.summary.one" : "nodes.summary",
+                                Map.of("count", String.valueOf(draft.nodes().size()))));
     }
 
     @Override
@@ -202,7 +206,9 @@ public final class NodesViewModel implements PageLogic {
     }
 
     boolean usesOwn(int index) {
-        return index >= 0 && index < model.get().nodes().size() && beside.used(index, model.get().nodes().get(index));
+        return index >= 0
+                && index < model.get().nodes().size()
+                && beside.used(index, model.get().nodes().get(index));
     }
 
     public History<Entered> history() {
@@ -229,7 +235,8 @@ public final class NodesViewModel implements PageLogic {
     }
 
     /**
-     * Goes on when the nodes were looked at and nothing stops the build, else leads to what does; looks at them before, and then goes on by itself.
+     * Goes on when the nodes were looked at and nothing stops the build, else leads to what does; looks at them before,
+     * and then goes on by itself.
      */
     @Override
     public boolean primary() {
@@ -332,18 +339,25 @@ public final class NodesViewModel implements PageLogic {
 
     /** Tests the node in the editor, or stops its test. */
     public void testOrStop() {
-        if (selected.get() < 0 || !connections.stop(model.get().nodes().get(selected.get()).name())) {
+        if (selected.get() < 0
+                || !connections.stop(model.get().nodes().get(selected.get()).name())) {
             test();
         }
     }
 
-    /** Looks at all nodes, when they can be reached at all: else leads to what is missing. What stands on the cluster may still be open. */
+    /**
+     * Looks at all nodes, when they can be reached at all: else leads to what is missing. What stands on the cluster
+     * may still be open.
+     */
     public void check(Runnable then) {
         history.settle();
         secrets.handOver(model.get());
         model.machines().ifPresentOrElse(spec -> preflight.run(spec, then), () -> {
             showProblems();
-            model.checkedProperty().get().problems().stream().filter(Problem::blocks).findFirst().ifPresent(lead);
+            model.checkedProperty().get().problems().stream()
+                    .filter(Problem::blocks)
+                    .findFirst()
+                    .ifPresent(lead);
         });
     }
 
@@ -355,7 +369,13 @@ public final class NodesViewModel implements PageLogic {
         List<Problem> found = new ArrayList<>(model.problems(NodesViewModel::here));
         found.addAll(preflight.problems());
         problems.set(List.copyOf(found));
-        primary.set(preflight.current() ? "" : context.texts().get(
-                preflight.stateProperty().get().phase() == PreflightViewModel.Phase.RUNNING ? "nodes.checking" : "nodes.check-and-next"));
+        primary.set(
+                preflight.current()
+                        ? ""
+                        : context.texts()
+                                .get(
+                                        preflight.stateProperty().get().phase() == PreflightViewModel.Phase.RUNNING
+                                                ? "nodes.checking"
+                                                : "nodes.check-and-next"));
     }
 }

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * What nodes have beside the draft: settings that are put aside while a node uses those of all, and secrets. Both are known by the
- * node's place, and stay with their node when places change.
+ * What nodes have beside the draft: settings that are put aside while a node uses those of all, and secrets. Both are
+ * known by the node's place, and stay with their node when places change.
  */
 final class OwnSettings {
     private final Secrets secrets;
@@ -39,7 +39,9 @@ final class OwnSettings {
     /** @return the settings that the node has from now on */
     Ssh use(int index, boolean wanted, Ssh now) {
         Own before = of(index);
-        aside.set(index, wanted ? new Own(true, Ssh.empty(), Map.of()) : new Own(false, now, secrets.replace(index, Map.of())));
+        aside.set(
+                index,
+                wanted ? new Own(true, Ssh.empty(), Map.of()) : new Own(false, now, secrets.replace(index, Map.of())));
         if (wanted) {
             var _ = secrets.replace(index, before.secrets());
         }
@@ -52,18 +54,23 @@ final class OwnSettings {
         secrets.removed(index);
     }
 
-    /** Places change as from these nodes to those: what they have in common at both ends stays, the rest went and came. */
+    /**
+     * Places change as from these nodes to those: what they have in common at both ends stays, the rest went and came.
+     */
     void follow(List<Node> was, List<Node> is) {
         int same = 0;
         while (same < Math.min(was.size(), is.size()) && was.get(same).equals(is.get(same))) {
             same++;
         }
         int behind = 0;
-        while (behind < Math.min(was.size(), is.size()) - same && was.get(was.size() - 1 - behind).equals(is.get(is.size() - 1 - behind))) {
+        while (behind < Math.min(was.size(), is.size()) - same
+                && was.get(was.size() - 1 - behind).equals(is.get(is.size() - 1 - behind))) {
             behind++;
         }
         if (was.size() == is.size()) {
-            IntStream.range(same, is.size() - behind).forEach(index -> switched(index, was.get(index).ssh(), is.get(index).ssh()));
+            IntStream.range(same, is.size() - behind)
+                    .forEach(index ->
+                            switched(index, was.get(index).ssh(), is.get(index).ssh()));
             return;
         }
         for (int index = was.size() - behind - 1; index >= same; index--) {

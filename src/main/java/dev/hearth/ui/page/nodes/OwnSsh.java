@@ -15,7 +15,10 @@ final class OwnSsh extends Column {
     private final SshRows rows;
 
     OwnSsh(NodesViewModel model, Texts texts, Desktop desktop) {
-        Pills pills = new Pills("nodes-ssh", texts.get("input.nodes.ssh"), List.of("defaults", "own"),
+        Pills pills = new Pills(
+                "nodes-ssh",
+                texts.get("input.nodes.ssh"),
+                List.of("defaults", "own"),
                 List.of(texts.get("input.nodes.ssh.defaults"), texts.get("input.nodes.ssh.own")));
         pills.onChosen(at -> model.useOwn(at == 1));
         HBox choice = new HBox(Words.line(texts.get("input.nodes.ssh"), "h-field-label"), pills);

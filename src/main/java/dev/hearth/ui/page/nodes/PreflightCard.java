@@ -34,7 +34,10 @@ import javafx.scene.layout.VBox;
 
 /** What was found on the nodes, grouped by check, what matters first. */
 final class PreflightCard extends Column {
-    /** From this width on, in pixels, the title has room for the button's word beside the two ways of showing the checks. */
+    /**
+     * From this width on, in pixels, the title has room for the button's word beside the two ways of showing the
+     * checks.
+     */
     private static final double WORDS = 440;
 
     private final PreflightViewModel model;
@@ -63,13 +66,18 @@ final class PreflightCard extends Column {
         headline.setAlignment(Pos.CENTER_LEFT);
         scroll.managedProperty().bind(scroll.visibleProperty());
         scroll.visibleProperty().bind(Bindings.isNotEmpty(groups.getChildren()));
-        faces = new Pills("preflight-as", texts.get("preflight.as"), List.of("groups", "matrix"),
-                List.of(texts.get("preflight.as.groups"), texts.get("preflight.as.matrix"))).small();
+        faces = new Pills(
+                        "preflight-as",
+                        texts.get("preflight.as"),
+                        List.of("groups", "matrix"),
+                        List.of(texts.get("preflight.as.groups"), texts.get("preflight.as.matrix")))
+                .small();
         faces.visibleProperty().bind(scroll.visibleProperty());
         faces.managedProperty().bind(faces.visibleProperty());
         again.contentDisplayProperty()
-                .bind(Bindings.when(faces.visibleProperty().and(widthProperty().lessThan(WORDS))).then(ContentDisplay.GRAPHIC_ONLY)
-                .otherwise(ContentDisplay.LEFT));
+                .bind(Bindings.when(faces.visibleProperty().and(widthProperty().lessThan(WORDS)))
+                        .then(ContentDisplay.GRAPHIC_ONLY)
+                        .otherwise(ContentDisplay.LEFT));
         faces.onChosen(at -> {
             matrix = at == 1;
             show();
@@ -77,14 +85,17 @@ final class PreflightCard extends Column {
         Card card = new Card(Icon.SHIELD, texts.get("preflight.title"), headline, scroll).withTools(faces, again);
         VBox.setVgrow(card, Priority.ALWAYS);
         getChildren().add(card);
-        told = SteadySign.of(model.stateProperty(), state -> state.phase() == Phase.RUNNING, PreflightViewModel.State.NONE);
+        told = SteadySign.of(
+                model.stateProperty(), state -> state.phase() == Phase.RUNNING, PreflightViewModel.State.NONE);
         told.addListener((all, was, is) -> show());
         model.stateProperty().subscribe(this::button);
         draft.draftProperty().addListener((all, was, is) -> headline());
         show();
     }
 
-    /** Runs the checks, or stops those that run; the button is not disabled meanwhile, because it would lose the focus. */
+    /**
+     * Runs the checks, or stops those that run; the button is not disabled meanwhile, because it would lose the focus.
+     */
     private void again(NodesViewModel nodes) {
         if (!model.stop()) {
             nodes.check(() -> {});
@@ -93,35 +104,54 @@ final class PreflightCard extends Column {
 
     /** Says the age anew; called each time the page is shown and once a minute while it is. */
     void tick() {
-        age.setText(told.getValue().report().map(report -> texts.get("preflight.age",
-                Map.of("age", Age.of(report.at(), clock.instant(), texts)))).orElse(""));
+        age.setText(told.getValue()
+                .report()
+                .map(report -> texts.get("preflight.age", Map.of("age", Age.of(report.at(), clock.instant(), texts))))
+                .orElse(""));
     }
 
-    /** To where the first finding that stops the build is answered; where only its machine can be put right, to the button that looks again. */
+    /**
+     * To where the first finding that stops the build is answered; where only its machine can be put right, to the
+     * button that looks again.
+     */
     void focusFirst() {
         List<Finding> open = model.current() ? model.open() : List.of();
-        model.groups().stream().flatMap(group -> group.findings().stream()).filter(open::contains).findFirst().flatMap(this::answer).orElse(again).requestFocus();
+        model.groups().stream()
+                .flatMap(group -> group.findings().stream())
+                .filter(open::contains)
+                .findFirst()
+                .flatMap(this::answer)
+                .orElse(again)
+                .requestFocus();
     }
 
     /** Its cell, its tick or that of all nodes, or what leaves it to Hearth. */
     private Optional<Node> answer(Finding finding) {
-        return Stream.concat(Stream.of("finding-" + finding.id(), "accept-" + finding.id(), "accept-all-" + finding.check()),
-                finding.offers().stream().map(offer -> "mend-" + finding.check() + "-" + offer.id()))
-                .map(id -> groups.lookup("#" + id.replace('/', '-').replace('.', '-'))).flatMap(Stream::ofNullable).findFirst();
+        return Stream.concat(
+                        Stream.of("finding-" + finding.id(), "accept-" + finding.id(), "accept-all-" + finding.check()),
+                        finding.offers().stream().map(offer -> "mend-" + finding.check() + "-" + offer.id()))
+                .map(id -> groups.lookup("#" + id.replace('/', '-').replace('.', '-')))
+                .flatMap(Stream::ofNullable)
+                .findFirst();
     }
 
     /** What it does is true at once. */
     private void button(PreflightViewModel.State state) {
         boolean running = state.phase() == Phase.RUNNING;
         again.setGraphic((running ? Icon.CANCELLED : Icon.RETRY).picture());
-        again.setText(texts.get(running ? "preflight.stop" : state.report().isEmpty() ? "preflight.run" : "preflight.again"));
+        again.setText(
+                texts.get(running ? "preflight.stop" : state.report().isEmpty() ? "preflight.run" : "preflight.again"));
     }
 
     private void show() {
         groups.setOpacity(told.getValue().phase() == Phase.RUNNING ? 0.5 : 1);
         if (matrix && !model.groups().isEmpty()) {
             groups.getChildren().setAll(new PreflightMatrix(model.groups(), model, texts));
-            model.stateProperty().get().report().map(Report::links).filter(links -> !links.isEmpty())
+            model.stateProperty()
+                    .get()
+                    .report()
+                    .map(Report::links)
+                    .filter(links -> !links.isEmpty())
                     .ifPresent(links -> groups.getChildren().add(new LinkMap(links, texts)));
         } else {
             groups();
@@ -131,9 +161,14 @@ final class PreflightCard extends Column {
     }
 
     private void groups() {
-        groups.getChildren().setAll(model.groups().stream().filter(group -> group.worst() != Status.OK)
-                .map(group -> new FindingGroup(group, model, texts)).toList());
-        List<PreflightViewModel.Group> fine = model.groups().stream().filter(group -> group.worst() == Status.OK).toList();
+        groups.getChildren()
+                .setAll(model.groups().stream()
+                        .filter(group -> group.worst() != Status.OK)
+                        .map(group -> new FindingGroup(group, model, texts))
+                        .toList());
+        List<PreflightViewModel.Group> fine = model.groups().stream()
+                .filter(group -> group.worst() == Status.OK)
+                .toList();
         if (!fine.isEmpty()) {
             groups.getChildren().add(new FineChecks(fine, model, texts));
         }
@@ -153,19 +188,32 @@ final class PreflightCard extends Column {
             say(Icon.STALE, "h-warn", texts.get("preflight.stale"));
             return;
         }
-        long blocking = model.open().stream().filter(finding -> finding.status() == Status.BLOCKING).count();
+        long blocking = model.open().stream()
+                .filter(finding -> finding.status() == Status.BLOCKING)
+                .count();
         long shouldFix = model.open().size() - blocking;
         if (blocking + shouldFix == 0) {
             long mended = model.mended();
             String all = String.valueOf(model.groups().size());
-            say(Icon.OK, "h-done", mended == 0 ? texts.get("preflight.ready", Map.of("count", all))
-                    : texts.get("preflight.ready.mend", Map.of("count", String.valueOf(mended), "all", all)));
+            say(
+                    Icon.OK,
+                    "h-done",
+                    mended == 0
+                            ? texts.get("preflight.ready", Map.of("count", all))
+                            : texts.get("preflight.ready.mend", Map.of("count", String.valueOf(mended), "all", all)));
         } else {
-            String open = texts.get(blocking == 0 ? "preflight.open.should" : shouldFix == 0 ? "preflight.open.blocking" : "preflight.open",
+            String open = texts.get(
+                    blocking == 0
+                            ? "preflight.open.should"
+                            : shouldFix == 0 ? "preflight.open.blocking" : "preflight.open",
                     Map.of("blocking", String.valueOf(blocking), "should", String.valueOf(shouldFix)));
             // Below, nodes that fare the same stand in one row.
-            boolean alike = model.open().stream().map(Finding::check).distinct().count() < model.open().size();
-            say(blocking > 0 ? Icon.ERROR : Icon.WARNING, blocking > 0 ? "h-failed" : "h-warn", alike ? texts.get("preflight.open.counted", Map.of("open", open)) : open);
+            boolean alike = model.open().stream().map(Finding::check).distinct().count()
+                    < model.open().size();
+            say(
+                    blocking > 0 ? Icon.ERROR : Icon.WARNING,
+                    blocking > 0 ? "h-failed" : "h-warn",
+                    alike ? texts.get("preflight.open.counted", Map.of("open", open)) : open);
         }
     }
 

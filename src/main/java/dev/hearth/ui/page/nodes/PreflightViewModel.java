@@ -50,7 +50,9 @@ public final class PreflightViewModel {
         state.addListener((all, was, is) -> tell());
         model.draftProperty().addListener((all, was, is) -> tell());
         // A run changes the nodes, and mends what was found on them: that was another time.
-        model.ranProperty().addListener((all, was, is) -> state.set(new State(state.get().phase(), state.get().report(), Optional.empty())));
+        model.ranProperty()
+                .addListener((all, was, is) ->
+                        state.set(new State(state.get().phase(), state.get().report(), Optional.empty())));
     }
 
     public ReadOnlyObjectProperty<State> stateProperty() {
@@ -108,10 +110,16 @@ public final class PreflightViewModel {
         }
     }
 
-    /** Whether the last report is about the cluster as it stands in the draft; what was decided since does not count. */
+    /**
+     * Whether the last report is about the cluster as it stands in the draft; what was decided since does not count.
+     */
     public boolean current() {
-        return state.get().phase() == Phase.RAN && state.get().of().isPresent()
-                && state.get().of().map(PreflightViewModel::bare).equals(model.machines().map(PreflightViewModel::bare));
+        return state.get().phase() == Phase.RAN
+                && state.get().of().isPresent()
+                && state.get()
+                        .of()
+                        .map(PreflightViewModel::bare)
+                        .equals(model.machines().map(PreflightViewModel::bare));
     }
 
     /** Whether nothing that is known of the cluster as it stands stops the build. */
@@ -126,25 +134,46 @@ public final class PreflightViewModel {
 
     /** Each at a field of this page, or at {@link FindingFields#CHECKS}. */
     List<Problem> problems() {
-        return current() ? open().stream().flatMap(finding -> Optional.ofNullable(finding.problem()).stream()
-                .map(problem -> placed(finding).stream().filter(FindingFields::here).findFirst().orElse(problem.at(FindingFields.CHECKS)))).toList() : List.of();
+        return current()
+                ? open().stream()
+                        .flatMap(finding -> Optional.ofNullable(finding.problem()).stream()
+                                .map(problem -> placed(finding).stream()
+                                        .filter(FindingFields::here)
+                                        .findFirst()
+                                        .orElse(problem.at(FindingFields.CHECKS))))
+                        .toList()
+                : List.of();
     }
 
     private void tell() {
-        model.tell("checks", current() ? open().stream().flatMap(finding -> placed(finding).stream()).toList() : List.of());
+        model.tell(
+                "checks",
+                current()
+                        ? open().stream()
+                                .flatMap(finding -> placed(finding).stream())
+                                .toList()
+                        : List.of());
     }
 
     private List<Problem> placed(Finding finding) {
-        return state.get().of().map(spec -> fields.at(finding, model.get(), spec)).orElse(List.of());
+        return state.get()
+                .of()
+                .map(spec -> fields.at(finding, model.get(), spec))
+                .orElse(List.of());
     }
 
     /** Findings of one check over all nodes; groups that stop the build first, each in the catalogue's order. */
     public List<Group> groups() {
         Map<String, List<Finding>> byCheck = new LinkedHashMap<>();
-        state.get().report().ifPresent(report -> report.findings()
-                .forEach(finding -> byCheck.computeIfAbsent(finding.check(), check -> new ArrayList<>()).add(finding)));
-        return byCheck.entrySet().stream().map(entry -> new Group(entry.getKey(), entry.getValue()))
-                .sorted(Comparator.comparingInt(group -> -group.weight())).toList();
+        state.get()
+                .report()
+                .ifPresent(report -> report.findings()
+                        .forEach(finding -> byCheck.computeIfAbsent(finding.check(), check -> new ArrayList<>())
+                                .add(finding)));
+        return byCheck.entrySet().stream()
+                .map(entry -> new Group(entry.getKey(), entry.getValue()))
+                .sorted(Comparator.comparingInt(group -> -group.weight()))
+                .toList();
     }
 
     public boolean accepted(Finding finding) {
@@ -153,7 +182,8 @@ public final class PreflightViewModel {
 
     /** The user ticked should-fix findings, or took the tick away; each is recorded in the draft by its own id. */
     public void accept(List<Finding> findings, boolean accepted) {
-        List<String> ids = findings.stream().flatMap(finding -> finding.accepts().stream()).toList();
+        List<String> ids =
+                findings.stream().flatMap(finding -> finding.accepts().stream()).toList();
         model.edit(draft -> draft.withDecisions(draft.decisions().accept(ids, accepted)));
     }
 
@@ -167,7 +197,9 @@ public final class PreflightViewModel {
 
     /** Of how many checks Hearth is to put right what they found. */
     long mended() {
-        return groups().stream().filter(group -> group.findings().stream().anyMatch(finding -> finding.mended(decisions()))).count();
+        return groups().stream()
+                .filter(group -> group.findings().stream().anyMatch(finding -> finding.mended(decisions())))
+                .count();
     }
 
     /** Whether it is decided that Hearth does it. */
@@ -183,13 +215,24 @@ public final class PreflightViewModel {
     /** Why nothing may be built on the machines as they stand in the draft; empty when their checks went well. */
     public Optional<Problem> hindrance() {
         Problem unchecked = Problem.blocking(ProblemCode.CHECKS_OPEN, Map.of()).at(FindingFields.CHECKS);
-        return !current() ? Optional.of(unchecked) : open().isEmpty() ? Optional.empty()
-                : Optional.of(unchecked.with("code", "found").with("count", String.valueOf(open().size())));
+        return !current()
+                ? Optional.of(unchecked)
+                : open().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(unchecked.with("code", "found").with("count", String.valueOf(open().size())));
     }
 
     /** What the checks are about. */
     private static ClusterSpec bare(ClusterSpec spec) {
-        return new ClusterSpec(spec.name(), spec.addresses(), null, spec.nodes(), null, spec.sources(), StepOrder.KEEP, Decisions.NONE);
+        return new ClusterSpec(
+                spec.name(),
+                spec.addresses(),
+                null,
+                spec.nodes(),
+                null,
+                spec.sources(),
+                StepOrder.KEEP,
+                Decisions.NONE);
     }
 
     /** Pending, run, and never run look different. */
@@ -212,9 +255,15 @@ public final class PreflightViewModel {
                 return;
             }
             for (NodeSpec node : of.map(ClusterSpec::nodes).orElse(List.of())) {
-                report.get().findings().stream().filter(finding -> finding.node().equals(node.name()) && finding.check().equals(SSH)).findFirst()
-                        .ifPresent(finding -> heard.accept(node, Optional.ofNullable(finding.problem()).map(Connection::failed)
-                                .orElse(Connection.of(Connection.State.CONNECTED))));
+                report.get().findings().stream()
+                        .filter(finding -> finding.node().equals(node.name())
+                                && finding.check().equals(SSH))
+                        .findFirst()
+                        .ifPresent(finding -> heard.accept(
+                                node,
+                                Optional.ofNullable(finding.problem())
+                                        .map(Connection::failed)
+                                        .orElse(Connection.of(Connection.State.CONNECTED))));
             }
         }
     }
@@ -225,7 +274,12 @@ public final class PreflightViewModel {
         return Optional.ofNullable(findings.getFirst().problem()).map(problem -> {
             Problem all = problem;
             for (String who : List.of("node", "host")) {
-                all = findings.size() > 1 && findings.getFirst().node().equals(problem.args().get(who)) ? all.with(who, nodes) : all;
+                all = findings.size() > 1
+                                && findings.getFirst()
+                                        .node()
+                                        .equals(problem.args().get(who))
+                        ? all.with(who, nodes)
+                        : all;
             }
             return all;
         });
@@ -238,16 +292,28 @@ public final class PreflightViewModel {
         }
 
         public Status worst() {
-            return findings.stream().map(Finding::status).max(Comparator.comparingInt(Group::weight)).orElse(Status.OK);
+            return findings.stream()
+                    .map(Finding::status)
+                    .max(Comparator.comparingInt(Group::weight))
+                    .orElse(Status.OK);
         }
 
-        /** Findings by how the nodes fare, the worst first; those that stop the build each by what was found and what was decided about it. */
+        /**
+         * Findings by how the nodes fare, the worst first; those that stop the build each by what was found and what
+         * was decided about it.
+         */
         public List<List<Finding>> together(Decisions decisions) {
             Map<String, List<Finding>> alike = new LinkedHashMap<>();
-            findings.stream().sorted(Comparator.comparingInt(finding -> -weight(finding.status()))).forEach(finding -> alike
-                    .computeIfAbsent(finding.status() + (weight(finding.status()) > weight(Status.NOT_CHECKED)
-                            ? finding.mended(decisions) + " " + finding.accepted(decisions) + finding.found() : ""), any -> new ArrayList<>())
-                    .add(finding));
+            findings.stream()
+                    .sorted(Comparator.comparingInt(finding -> -weight(finding.status())))
+                    .forEach(finding -> alike.computeIfAbsent(
+                                    finding.status()
+                                            + (weight(finding.status()) > weight(Status.NOT_CHECKED)
+                                                    ? finding.mended(decisions) + " " + finding.accepted(decisions)
+                                                            + finding.found()
+                                                    : ""),
+                                    any -> new ArrayList<>())
+                            .add(finding));
             return List.copyOf(alike.values());
         }
 
@@ -257,7 +323,11 @@ public final class PreflightViewModel {
             for (Finding finding : findings) {
                 Problem problem = finding.problem();
                 if (problem != null) {
-                    alike.computeIfAbsent(problem.code() + " " + problem.severity() + " " + problem.args().get("code"), any -> new ArrayList<>()).add(finding);
+                    alike.computeIfAbsent(
+                                    problem.code() + " " + problem.severity() + " "
+                                            + problem.args().get("code"),
+                                    any -> new ArrayList<>())
+                            .add(finding);
                 }
             }
             return List.copyOf(alike.values());
@@ -265,7 +335,9 @@ public final class PreflightViewModel {
 
         /** Whether nodes that stand together have figures of their own. */
         public boolean hides() {
-            return together(Decisions.NONE).stream().anyMatch(some -> some.stream().map(Finding::found).distinct().count() > 1);
+            return together(Decisions.NONE).stream()
+                    .anyMatch(
+                            some -> some.stream().map(Finding::found).distinct().count() > 1);
         }
 
         int weight() {

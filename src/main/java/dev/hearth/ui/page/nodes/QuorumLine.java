@@ -28,7 +28,9 @@ final class QuorumLine extends Column {
     }
 
     private void show(ClusterDraft draft) {
-        int servers = (int) draft.nodes().stream().filter(node -> !node.role().strip().equals("agent")).count();
+        int servers = (int) draft.nodes().stream()
+                .filter(node -> !node.role().strip().equals("agent"))
+                .count();
         setVisible(servers > 0);
         if (servers > 0) {
             Quorum quorum = new Quorum(servers);

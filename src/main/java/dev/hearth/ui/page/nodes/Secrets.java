@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What was typed into the password fields, for all nodes and for single ones, handed to the store for every node; never a part
- * of the draft.
+ * What was typed into the password fields, for all nodes and for single ones, handed to the store for every node; never
+ * a part of the draft.
  */
 public final class Secrets {
     private final SecretStore store;

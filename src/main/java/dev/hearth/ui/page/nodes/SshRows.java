@@ -18,7 +18,10 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.value.ObservableStringValue;
 import javafx.beans.value.ObservableValue;
 
-/** How to get into machines: of all, or of one over what holds for all. Passwords go to the secret store, never the draft. */
+/**
+ * How to get into machines: of all, or of one over what holds for all. Passwords go to the secret store, never the
+ * draft.
+ */
 final class SshRows extends Column {
     private final List<TextRow> rows;
     private final List<ChoiceRow> choices;
@@ -31,7 +34,12 @@ final class SshRows extends Column {
         this.own = !prefix.equals("ssh");
         TextRow user = text(prefix + ".user", texts, "user");
         TextRow port = text(prefix + ".port", texts, "port");
-        PathRow path = new PathRow(model.field(prefix + ".key"), prefix + ".key", texts, () -> desktop.openKey(texts.get("nodes.key.choose"))).small();
+        PathRow path = new PathRow(
+                        model.field(prefix + ".key"),
+                        prefix + ".key",
+                        texts,
+                        () -> desktop.openKey(texts.get("nodes.key.choose")))
+                .small();
         TextRow key = own ? path.row().over(otherwise("key")) : path.row();
         TextRow jump = text(prefix + ".jump", texts, "jump");
         TextRow passphrase = TextRow.secret(model.field(prefix + ".passphrase"), prefix + ".passphrase", texts);
@@ -44,19 +52,37 @@ final class SshRows extends Column {
         ObservableValue<String> file = effective("key");
         ObservableValue<Set<String>> locked = model.lockedKeys();
         ObservableStringValue typed = passphrase.input().textProperty();
-        BooleanBinding byKey = Bindings.createBooleanBinding(() -> login.getValue().isEmpty() || login.getValue().equals("key"), login);
+        BooleanBinding byKey = Bindings.createBooleanBinding(
+                () -> login.getValue().isEmpty() || login.getValue().equals("key"), login);
         path.visibleProperty().bind(byKey);
         key.visibleProperty().bind(byKey);
         AgentRows agent = new AgentRows(prefix.replace('.', '-') + "-agent", model.agent(), texts);
-        agent.visibleProperty().bind(Bindings.createBooleanBinding(() -> login.getValue().equals("agent"), login));
+        agent.visibleProperty()
+                .bind(Bindings.createBooleanBinding(() -> login.getValue().equals("agent"), login));
         // Asked for when the key has one, and to take away what was typed before.
-        passphrase.visibleProperty().bind(byKey.and(Bindings.createBooleanBinding(
-                () -> KeyFiles.locked(locked.getValue(), file.getValue()) || !typed.get().isEmpty(), locked, file, typed)));
-        password.visibleProperty().bind(Bindings.createBooleanBinding(() -> login.getValue().equals("password"), login));
+        passphrase
+                .visibleProperty()
+                .bind(byKey.and(Bindings.createBooleanBinding(
+                        () -> KeyFiles.locked(locked.getValue(), file.getValue())
+                                || !typed.get().isEmpty(),
+                        locked,
+                        file,
+                        typed)));
+        password.visibleProperty()
+                .bind(Bindings.createBooleanBinding(() -> login.getValue().equals("password"), login));
         ObservableValue<String> asks = effective("sudo");
-        sudo.visibleProperty().bind(Bindings.createBooleanBinding(() -> !asks.getValue().equals("none"), asks));
-        ChoiceRow way = new ChoiceRow(model.field(prefix + ".login"), otherwise("login"), prefix + ".login", texts, "key", "agent", "password");
-        ChoiceRow asking = new ChoiceRow(model.field(prefix + ".sudo"), otherwise("sudo"), prefix + ".sudo", texts, "password", "none");
+        sudo.visibleProperty()
+                .bind(Bindings.createBooleanBinding(() -> !asks.getValue().equals("none"), asks));
+        ChoiceRow way = new ChoiceRow(
+                model.field(prefix + ".login"),
+                otherwise("login"),
+                prefix + ".login",
+                texts,
+                "key",
+                "agent",
+                "password");
+        ChoiceRow asking = new ChoiceRow(
+                model.field(prefix + ".sudo"), otherwise("sudo"), prefix + ".sudo", texts, "password", "none");
         choices = List.of(way, asking);
         setSpacing(7);
         getChildren().addAll(user, port, way, path, agent, passphrase, password, asking, sudo, jump);
@@ -69,7 +95,9 @@ final class SshRows extends Column {
                 return true;
             }
         }
-        Optional<ChoiceRow> choice = choices.stream().filter(row -> row.model().field().equals(field)).findFirst();
+        Optional<ChoiceRow> choice = choices.stream()
+                .filter(row -> row.model().field().equals(field))
+                .findFirst();
         choice.ifPresent(ChoiceRow::focusChosen);
         return choice.isPresent();
     }
@@ -85,8 +113,15 @@ final class SshRows extends Column {
     }
 
     private ObservableValue<String> effective(String part) {
-        ObservableValue<String> here = model.field((own ? "nodes.ssh." : "ssh.") + part).textProperty();
+        ObservableValue<String> here =
+                model.field((own ? "nodes.ssh." : "ssh.") + part).textProperty();
         ObservableValue<String> there = otherwise(part);
-        return Bindings.createStringBinding(() -> Stream.of(here.getValue(), there.getValue()).filter(text -> !text.isBlank()).findFirst().orElse(""), here, there);
+        return Bindings.createStringBinding(
+                () -> Stream.of(here.getValue(), there.getValue())
+                        .filter(text -> !text.isBlank())
+                        .findFirst()
+                        .orElse(""),
+                here,
+                there);
     }
 }

@@ -44,7 +44,8 @@ enum Standing {
 
     /** @param findings never none */
     static Standing worst(Collection<Finding> findings, Decisions decisions) {
-        return Collections.max(findings.stream().map(finding -> of(finding, decisions)).toList());
+        return Collections.max(
+                findings.stream().map(finding -> of(finding, decisions)).toList());
     }
 
     String word(Texts texts) {
@@ -54,7 +55,8 @@ enum Standing {
     /** Gives it the picture and the colour; of a look that it had before nothing stays. */
     void on(Labeled label) {
         label.setGraphic(icon.picture(style));
-        label.getStyleClass().removeAll(Arrays.stream(values()).map(other -> other.style).toList());
+        label.getStyleClass()
+                .removeAll(Arrays.stream(values()).map(other -> other.style).toList());
         label.getStyleClass().add(style);
     }
 }

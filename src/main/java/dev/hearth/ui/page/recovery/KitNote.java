@@ -36,7 +36,10 @@ final class KitNote extends Column {
         switch (state.phase()) {
             case LOOKING -> say(Icon.RUNNING, "h-running", "recovery.there.looking", state);
             case LOCKED, FAILED -> {
-                if (state.problem().map(Problem::code).filter(code -> code != ProblemCode.KIT_PASSPHRASE_WRONG).isEmpty()) {
+                if (state.problem()
+                        .map(Problem::code)
+                        .filter(code -> code != ProblemCode.KIT_PASSPHRASE_WRONG)
+                        .isEmpty()) {
                     say(Icon.INFO, "h-accent", "recovery.there.locked", state);
                 }
             }
@@ -45,8 +48,14 @@ final class KitNote extends Column {
                     say(Icon.OK, "h-done", "recovery.there.taken", state);
                 } else {
                     say(Icon.INFO, "h-accent", "recovery.there.open", state);
-                    getChildren().add(Buttons.says(Buttons.of("recovery-start-from", Icon.RETRY, texts.get("recovery.there.start"),
-                            model::startFromIt), texts.get("help.recovery-start-from")));
+                    getChildren()
+                            .add(Buttons.says(
+                                    Buttons.of(
+                                            "recovery-start-from",
+                                            Icon.RETRY,
+                                            texts.get("recovery.there.start"),
+                                            model::startFromIt),
+                                    texts.get("help.recovery-start-from")));
                 }
             }
             default -> {}
@@ -55,6 +64,8 @@ final class KitNote extends Column {
     }
 
     private void say(Icon icon, String style, String key, State state) {
-        getChildren().add(new Fact(icon, style, texts.get(key, Map.of("files", String.join(", ", state.files()))), "h-small"));
+        getChildren()
+                .add(new Fact(
+                        icon, style, texts.get(key, Map.of("files", String.join(", ", state.files()))), "h-small"));
     }
 }

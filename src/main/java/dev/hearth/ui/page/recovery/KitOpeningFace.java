@@ -28,7 +28,8 @@ import javafx.scene.layout.VBox;
 
 /** Which kit, and its passphrase; then what is in it. */
 public final class KitOpeningFace implements Face {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm").withZone(ZoneId.systemDefault());
 
     private final KitOpeningViewModel model;
     private final Texts texts;
@@ -38,15 +39,28 @@ public final class KitOpeningFace implements Face {
     public KitOpeningFace(KitOpeningViewModel model, Texts texts, Desktop desktop) {
         this.model = model;
         this.texts = texts;
-        Button choose = Buttons.of("kit-opening-choose", Icon.OPEN, texts.get("input.choose"),
-                () -> desktop.open(texts.get("kit-opening.file")).ifPresent(path -> model.fileProperty().set(path.toString())));
-        HBox row = DialogField.of("kit-opening-file", file, texts.get("kit-opening.file"), model.fileProperty(), model::ask);
+        Button choose = Buttons.of(
+                "kit-opening-choose",
+                Icon.OPEN,
+                texts.get("input.choose"),
+                () -> desktop.open(texts.get("kit-opening.file"))
+                        .ifPresent(path -> model.fileProperty().set(path.toString())));
+        HBox row = DialogField.of(
+                "kit-opening-file", file, texts.get("kit-opening.file"), model.fileProperty(), model::ask);
         row.getChildren().add(choose);
         file.setAccessibleHelp(texts.get("help.kit-opening-file"));
         PasswordField passphrase = new PasswordField();
         passphrase.setAccessibleHelp(texts.get("help.kit-opening-passphrase"));
-        where = new Column(10, Words.of(texts.get("kit-opening.what")), row,
-                DialogField.of("kit-opening-passphrase", passphrase, texts.get("kit-opening.passphrase"), model.passphraseProperty(), model::ask));
+        where = new Column(
+                10,
+                Words.of(texts.get("kit-opening.what")),
+                row,
+                DialogField.of(
+                        "kit-opening-passphrase",
+                        passphrase,
+                        texts.get("kit-opening.passphrase"),
+                        model.passphraseProperty(),
+                        model::ask));
     }
 
     @Override
@@ -81,13 +95,29 @@ public final class KitOpeningFace implements Face {
 
     private Region found(Found found) {
         String nodes = found.draft().nodes().stream().map(Node::name).collect(Collectors.joining(", "));
-        VBox lines = new Column(10,
-                new Fact(Icon.CLUSTER, "h-accent",
-                        texts.get("kit-opening.made",
-                        Map.of("name", found.draft().name(), "age", Age.of(found.made(), model.context().clock().instant(), texts), "made",
-                        TIME.format(found.made()))), "h-strong"),
+        VBox lines = new Column(
+                10,
+                new Fact(
+                        Icon.CLUSTER,
+                        "h-accent",
+                        texts.get(
+                                "kit-opening.made",
+                                Map.of(
+                                        "name",
+                                        found.draft().name(),
+                                        "age",
+                                        Age.of(
+                                                found.made(),
+                                                model.context().clock().instant(),
+                                                texts),
+                                        "made",
+                                        TIME.format(found.made()))),
+                        "h-strong"),
                 new Fact(Icon.NODES, "h-accent", texts.get("kit-opening.nodes", Map.of("nodes", nodes))),
-                new Fact(Icon.LIST, "h-accent", texts.get("kit-opening.files", Map.of("files", String.join(", ", found.files())))));
+                new Fact(
+                        Icon.LIST,
+                        "h-accent",
+                        texts.get("kit-opening.files", Map.of("files", String.join(", ", found.files())))));
         if (found.spec().isEmpty()) {
             lines.getChildren().add(new Fact(Icon.NOT_CHECKED, "h-warn", texts.get("kit-opening.questions")));
         }

@@ -30,7 +30,8 @@ import javafx.beans.property.StringProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * A cluster of another computer comes here by its recovery kit: what is in that, and the plan of it as a cluster. Used on the window's thread alone.
+ * A cluster of another computer comes here by its recovery kit: what is in that, and the plan of it as a cluster. Used
+ * on the window's thread alone.
  */
 public final class KitOpeningViewModel implements Way {
     private final PageContext context;
@@ -47,7 +48,12 @@ public final class KitOpeningViewModel implements Way {
      * @param made when the kit was written
      * @param files names of what is in it
      */
-    record Found(ClusterDraft draft, Optional<ClusterSpec> spec, List<Problem> questions, Instant made, SortedSet<String> files) {
+    record Found(
+            ClusterDraft draft,
+            Optional<ClusterSpec> spec,
+            List<Problem> questions,
+            Instant made,
+            SortedSet<String> files) {
         Found {
             questions = List.copyOf(questions);
             files = Collections.unmodifiableSortedSet(files);
@@ -74,33 +80,60 @@ public final class KitOpeningViewModel implements Way {
     }
 
     private boolean mayAsk() {
-        return !file.get().isBlank() && !passphrase.get().isEmpty() && !busyProperty().getValue();
+        return !file.get().isBlank()
+                && !passphrase.get().isEmpty()
+                && !busyProperty().getValue();
     }
 
     private Found find(Path path, Secret typed) throws ProblemException, InterruptedException {
-        RecoveryKits.Opened kit = context.bench().kits().open(path, typed)
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_FILE_MISSING, Map.of("path", path.toString())).asException());
+        RecoveryKits.Opened kit = context.bench()
+                .kits()
+                .open(path, typed)
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_FILE_MISSING, Map.of("path", path.toString()))
+                        .asException());
         Secret plan = Optional.ofNullable(kit.files().get(RecoveryKits.PLAN))
-                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_WITHOUT_PLAN, Map.of("path", path.toString())).asException());
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_WITHOUT_PLAN, Map.of("path", path.toString()))
+                        .asException());
         PlanFiles.Read read = context.bench().planFiles().parse(plan.revealText(), path + ": " + RecoveryKits.PLAN);
         ClusterDraft draft = here(read.draft(), path);
         Checked checked = context.bench().check(draft);
-        List<Problem> questions = Stream.concat(read.problems().stream(), checked.problems().stream()).filter(Problem::blocks).toList();
-        return new Found(draft, Optional.ofNullable(checked.spec()), questions, kit.made(), new TreeSet<>(kit.files().keySet()));
+        List<Problem> questions = Stream.concat(read.problems().stream(), checked.problems().stream())
+                .filter(Problem::blocks)
+                .toList();
+        return new Found(
+                draft,
+                Optional.ofNullable(checked.spec()),
+                questions,
+                kit.made(),
+                new TreeSet<>(kit.files().keySet()));
     }
 
-    /** The plan names a place on the computer that it was made on: where there is no kit here, this one is the cluster's. */
+    /**
+     * The plan names a place on the computer that it was made on: where there is no kit here, this one is the
+     * cluster's.
+     */
     private ClusterDraft here(ClusterDraft plan, Path opened) {
         ClusterDraft.Recovery recovery = plan.platform().recovery();
-        boolean there = Optional.ofNullable(context.bench().check(plan).spec()).map(ClusterSpec::platform).map(PlatformSpec::recovery)
-                .filter(planned -> !context.bench().kits().exists(Path.of(planned.file()))).isEmpty();
-        return there ? plan : plan.withPlatform(plan.platform().withRecovery(new ClusterDraft.Recovery(opened.toString(), recovery.keptAt(), recovery.restore())));
+        boolean there = Optional.ofNullable(context.bench().check(plan).spec())
+                .map(ClusterSpec::platform)
+                .map(PlatformSpec::recovery)
+                .filter(planned -> !context.bench().kits().exists(Path.of(planned.file())))
+                .isEmpty();
+        return there
+                ? plan
+                : plan.withPlatform(plan.platform()
+                        .withRecovery(
+                                new ClusterDraft.Recovery(opened.toString(), recovery.keptAt(), recovery.restore())));
     }
 
     /** Keeps the plan and opens it. */
     @Override
     public void open() {
-        look.stateProperty().getValue().answer().filter(any -> !busyProperty().getValue()).ifPresent(found -> arrival.keep(found.draft(), found.spec()));
+        look.stateProperty()
+                .getValue()
+                .answer()
+                .filter(any -> !busyProperty().getValue())
+                .ifPresent(found -> arrival.keep(found.draft(), found.spec()));
     }
 
     /** What was entered stays. */

@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** What is at a kit's place already. Opening one takes a second or two, so it is done when a field is left and not while somebody types. */
+/**
+ * What is at a kit's place already. Opening one takes a second or two, so it is done when a field is left and not while
+ * somebody types.
+ */
 public final class KitSight {
     private final PageContext context;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.none());
@@ -55,9 +58,14 @@ public final class KitSight {
             if (asked.passphrase().isEmpty()) {
                 return new State(Phase.LOCKED, of, Collections.emptySortedSet(), Optional.empty());
             }
-            Optional<Map<String, Secret>> files = context.bench().kits().read(asked.file(), asked.passphrase().get());
-            return new State(files.isPresent() ? Phase.OPEN : Phase.ABSENT, of,
-                    Collections.unmodifiableSortedSet(new TreeSet<>(files.orElse(Map.of()).keySet())), Optional.empty());
+            Optional<Map<String, Secret>> files =
+                    context.bench().kits().read(asked.file(), asked.passphrase().get());
+            return new State(
+                    files.isPresent() ? Phase.OPEN : Phase.ABSENT,
+                    of,
+                    Collections.unmodifiableSortedSet(
+                            new TreeSet<>(files.orElse(Map.of()).keySet())),
+                    Optional.empty());
         } catch (ProblemException e) {
             return new State(Phase.FAILED, of, Collections.emptySortedSet(), Optional.of(e.problem()));
         } catch (InterruptedException e) {

@@ -38,31 +38,62 @@ public final class RecoveryPage implements Page {
 
     public RecoveryPage(RecoveryViewModel model, Texts texts, Desktop desktop) {
         this.model = model;
-        PathRow file = new PathRow(model.field("recovery.file"), "recovery.file", texts, () -> desktop.save(texts.get("input.recovery.file"), model.usualName()));
-        TextRow passphrase = TextRow.secret(model.field(RecoveryViewModel.PASSPHRASE), RecoveryViewModel.PASSPHRASE, texts);
+        PathRow file = new PathRow(
+                model.field("recovery.file"),
+                "recovery.file",
+                texts,
+                () -> desktop.save(texts.get("input.recovery.file"), model.usualName()));
+        TextRow passphrase =
+                TextRow.secret(model.field(RecoveryViewModel.PASSPHRASE), RecoveryViewModel.PASSPHRASE, texts);
         TextRow repeat = TextRow.secret(model.field(RecoveryViewModel.REPEAT), RecoveryViewModel.REPEAT, texts);
         TextRow kept = new TextRow(model.field("recovery.kept-at"), "recovery.kept-at", texts, "h-name");
-        Card kit = new Card(Icon.KIT, texts.get("recovery.title"), file, new KitNote(model, texts), passphrase, new StrengthBar(model.strengthProperty(), texts), repeat,
-                new KeepTick("recovery", model.draft(), texts), kept);
+        Card kit = new Card(
+                Icon.KIT,
+                texts.get("recovery.title"),
+                file,
+                new KitNote(model, texts),
+                passphrase,
+                new StrengthBar(model.strengthProperty(), texts),
+                repeat,
+                new KeepTick("recovery", model.draft(), texts),
+                kept);
         kit.setSpacing(9);
-        PathRow restore = new PathRow(model.field("recovery.restore"), "recovery.restore", texts, () -> desktop.open(texts.get("input.recovery.restore")));
-        TextRow restorePassphrase = TextRow.secret(model.field(RecoveryViewModel.RESTORE_PASSPHRASE), RecoveryViewModel.RESTORE_PASSPHRASE, texts);
+        PathRow restore = new PathRow(
+                model.field("recovery.restore"),
+                "recovery.restore",
+                texts,
+                () -> desktop.open(texts.get("input.recovery.restore")));
+        TextRow restorePassphrase = TextRow.secret(
+                model.field(RecoveryViewModel.RESTORE_PASSPHRASE), RecoveryViewModel.RESTORE_PASSPHRASE, texts);
         rows = List.of(file.row(), passphrase, repeat, kept, restore.row(), restorePassphrase);
-        VBox older = new Column(9, Words.of(texts.get("recovery.restore.what"), "h-muted", "h-small"), restore, restorePassphrase);
+        VBox older = new Column(
+                9, Words.of(texts.get("recovery.restore.what"), "h-muted", "h-small"), restore, restorePassphrase);
         older.visibleProperty().bind(unfolded);
         older.managedProperty().bind(unfolded);
-        Button fold = Buttons.of("recovery-restore-fold", Icon.UNFOLD, texts.get("recovery.restore.unfold"), () -> unfolded.set(!unfolded.get()), Styles.FLAT);
+        Button fold = Buttons.of(
+                "recovery-restore-fold",
+                Icon.UNFOLD,
+                texts.get("recovery.restore.unfold"),
+                () -> unfolded.set(!unfolded.get()),
+                Styles.FLAT);
         unfolded.addListener((all, was, is) -> {
             fold.setText(texts.get(is ? "recovery.restore.fold" : "recovery.restore.unfold"));
             fold.setGraphic((is ? Icon.FOLD : Icon.UNFOLD).picture());
         });
-        restore.row().model().textProperty().addListener((all, was, is) -> unfolded.set(unfolded.get() || !is.isBlank()));
+        restore.row()
+                .model()
+                .textProperty()
+                .addListener((all, was, is) -> unfolded.set(unfolded.get() || !is.isBlank()));
         Card advanced = new Card(Icon.RETRY, texts.get("recovery.restore.title"), older).withTools(fold);
         advanced.setSpacing(8);
-        Card why = new Card(Icon.SHIELD, texts.get("recovery.why.title"),
+        Card why = new Card(
+                Icon.SHIELD,
+                texts.get("recovery.why.title"),
                 new Fact(Icon.INFO, "h-accent", texts.get("recovery.why.lost")),
                 new Fact(Icon.INFO, "h-accent", texts.get("recovery.why.copy")));
-        Card inside = new Card(Icon.LIST, texts.get("recovery.inside.title"),
+        Card inside = new Card(
+                Icon.LIST,
+                texts.get("recovery.inside.title"),
                 new Fact(Icon.OK, "h-done", texts.get("recovery.inside.keys")),
                 new Fact(Icon.OK, "h-done", texts.get("recovery.inside.tokens")),
                 new Fact(Icon.OK, "h-done", texts.get("recovery.inside.plan")),
@@ -93,12 +124,17 @@ public final class RecoveryPage implements Page {
         if (field.path().startsWith("recovery.restore")) {
             unfolded.set(true);
         }
-        rows.stream().filter(row -> row.model().field().equals(field)).findFirst().ifPresent(row -> row.input().requestFocus());
+        rows.stream()
+                .filter(row -> row.model().field().equals(field))
+                .findFirst()
+                .ifPresent(row -> row.input().requestFocus());
     }
 
     /** On the first thing that is not right without the user. */
     @Override
     public void focusFirst() {
-        rows.stream().filter(row -> row.model().field().path().equals(RecoveryViewModel.PASSPHRASE)).forEach(row -> row.input().requestFocus());
+        rows.stream()
+                .filter(row -> row.model().field().path().equals(RecoveryViewModel.PASSPHRASE))
+                .forEach(row -> row.input().requestFocus());
     }
 }

@@ -52,7 +52,8 @@ public final class RecoveryViewModel implements PageLogic {
         this.context = context;
         this.model = context.draft();
         this.passphrase = new SecretField(model, context.bench().secrets(), SecretRef.recoveryPassphrase(), PASSPHRASE);
-        this.restorePassphrase = new SecretField(model, context.bench().secrets(), SecretRef.restorePassphrase(), RESTORE_PASSPHRASE);
+        this.restorePassphrase =
+                new SecretField(model, context.bench().secrets(), SecretRef.restorePassphrase(), RESTORE_PASSPHRASE);
         this.there = new KitSight(context);
         this.older = new KitSight(context);
         field("file", Recovery::file, (r, text) -> new Recovery(text, r.keptAt(), r.restore()));
@@ -76,13 +77,22 @@ public final class RecoveryViewModel implements PageLogic {
         model.draftProperty().addListener((all, was, is) -> judge());
         model.checkedProperty().addListener((all, was, is) -> judge());
         model.keptProperty().addListener((all, was, is) -> judge());
-        model.ranProperty().addListener((all, was, is) -> is.flatMap(RunState::outcome).filter(Event.Outcome.READY::equals).ifPresent(any -> stands()));
+        model.ranProperty()
+                .addListener((all, was, is) -> is.flatMap(RunState::outcome)
+                        .filter(Event.Outcome.READY::equals)
+                        .ifPresent(any -> stands()));
         judge();
     }
 
     private void field(String key, Function<Recovery, String> get, BiFunction<Recovery, String, Recovery> set) {
-        fields.put("recovery." + key, FieldModel.at(model, "recovery." + key, draft -> get.apply(draft.platform().recovery()),
-                (draft, text) -> draft.withPlatform(draft.platform().withRecovery(set.apply(draft.platform().recovery(), text)))));
+        fields.put(
+                "recovery." + key,
+                FieldModel.at(
+                        model,
+                        "recovery." + key,
+                        draft -> get.apply(draft.platform().recovery()),
+                        (draft, text) -> draft.withPlatform(draft.platform()
+                                .withRecovery(set.apply(draft.platform().recovery(), text)))));
     }
 
     @Override
@@ -102,7 +112,10 @@ public final class RecoveryViewModel implements PageLogic {
 
     @Override
     public ObservableValue<String> summary() {
-        return model.draftProperty().map(draft -> draft.platform().recovery().keptAt().isBlank() ? "" : draft.platform().recovery().keptAt().strip());
+        return model.draftProperty()
+                .map(draft -> draft.platform().recovery().keptAt().isBlank()
+                        ? ""
+                        : draft.platform().recovery().keptAt().strip());
     }
 
     @Override
@@ -127,7 +140,8 @@ public final class RecoveryViewModel implements PageLogic {
         passphrase.forget();
         restorePassphrase.forget();
         // dialogs put them there, too
-        List.of(SecretRef.recoveryPassphrase(), SecretRef.checkPassphrase()).forEach(context.bench().secrets()::forget);
+        List.of(SecretRef.recoveryPassphrase(), SecretRef.checkPassphrase())
+                .forEach(context.bench().secrets()::forget);
         List.of(PASSPHRASE, REPEAT, RESTORE_PASSPHRASE, KEPT_AT).forEach(path -> model.tell(path, List.of()));
         fields.values().forEach(FieldModel::hide);
         fields.values().forEach(FieldModel::reread);
@@ -173,7 +187,9 @@ public final class RecoveryViewModel implements PageLogic {
     void startFromIt() {
         there.stateProperty().get().of().ifPresent(kit -> {
             field("recovery.restore").textProperty().set(kit.file().toString());
-            kit.passphrase().ifPresent(secret -> field(RESTORE_PASSPHRASE).textProperty().set(secret.revealText()));
+            kit.passphrase()
+                    .ifPresent(
+                            secret -> field(RESTORE_PASSPHRASE).textProperty().set(secret.revealText()));
             there.forget();
             look();
         });
@@ -182,18 +198,25 @@ public final class RecoveryViewModel implements PageLogic {
     /** As far as it can be read alone. */
     private Optional<RecoverySpec> recovery() {
         ClusterDraft draft = model.get();
-        return ClusterDrafts.platform(draft.withPlatform(ClusterDraft.Platform.empty().withRecovery(draft.platform().recovery()))).map(PlatformSpec::recovery);
+        return ClusterDrafts.platform(draft.withPlatform(ClusterDraft.Platform.empty()
+                        .withRecovery(draft.platform().recovery())))
+                .map(PlatformSpec::recovery);
     }
 
     private Optional<KitSight.Asked> kit() {
-        return recovery().filter(some -> wanted().getValue())
-                .map(some -> new KitSight.Asked(Path.of(some.file()), passphrase.typed()
-                .or(() -> context.bench().secrets().find(SecretRef.recoveryPassphrase()))));
+        return recovery()
+                .filter(some -> wanted().getValue())
+                .map(some -> new KitSight.Asked(
+                        Path.of(some.file()),
+                        passphrase.typed().or(() -> context.bench().secrets().find(SecretRef.recoveryPassphrase()))));
     }
 
     private Optional<KitSight.Asked> restored() {
-        return recovery().filter(some -> wanted().getValue()).flatMap(some -> Optional.ofNullable(some.restore()))
-                .map(path -> new KitSight.Asked(Path.of(path), context.bench().secrets().find(SecretRef.restorePassphrase())));
+        return recovery()
+                .filter(some -> wanted().getValue())
+                .flatMap(some -> Optional.ofNullable(some.restore()))
+                .map(path -> new KitSight.Asked(
+                        Path.of(path), context.bench().secrets().find(SecretRef.restorePassphrase())));
     }
 
     private void look() {
@@ -210,12 +233,17 @@ public final class RecoveryViewModel implements PageLogic {
     private List<Problem> sights() {
         List<Problem> found = new ArrayList<>();
         KitSight.State kit = there.stateProperty().get();
-        kit.problem().filter(some -> kit.of().equals(kit())).ifPresent(some -> found.add(placed(some, "recovery.file", PASSPHRASE)));
+        kit.problem()
+                .filter(some -> kit.of().equals(kit()))
+                .ifPresent(some -> found.add(placed(some, "recovery.file", PASSPHRASE)));
         KitSight.State old = older.stateProperty().get();
         if (old.of().isPresent() && old.of().equals(restored())) {
             old.problem().ifPresent(some -> found.add(placed(some, "recovery.restore", RESTORE_PASSPHRASE)));
             if (old.phase() == KitSight.Phase.ABSENT && !stands) {
-                found.add(Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", old.of().get().file().toString())).at(Field.of("recovery.restore")));
+                found.add(Problem.blocking(
+                                ProblemCode.KIT_MISSING,
+                                Map.of("path", old.of().get().file().toString()))
+                        .at(Field.of("recovery.restore")));
             }
         }
         return found;
@@ -239,14 +267,20 @@ public final class RecoveryViewModel implements PageLogic {
         return context.bench().secrets().find(ref).isPresent();
     }
 
-    /** What is wrong with the secrets, of which the draft knows nothing, and what is still open: the command line says the same. */
+    /**
+     * What is wrong with the secrets, of which the draft knows nothing, and what is still open: the command line says
+     * the same.
+     */
     private List<Problem> wrong() {
         List<Problem> found = new ArrayList<>();
         String typed = field(PASSPHRASE).textProperty().get();
         if (typed.isEmpty() && !given(SecretRef.recoveryPassphrase())) {
             found.add(empty(PASSPHRASE));
         } else if (!typed.isEmpty() && !strength.get().enough()) {
-            found.add(Problem.warning(ProblemCode.PASSPHRASE_WEAK, Map.of("found", "@strength." + strength.get().id())).at(Field.of(PASSPHRASE)));
+            found.add(Problem.warning(
+                            ProblemCode.PASSPHRASE_WEAK,
+                            Map.of("found", "@strength." + strength.get().id()))
+                    .at(Field.of(PASSPHRASE)));
         }
         doubt().ifPresent(found::add);
         if (restores() && !stands && !given(SecretRef.restorePassphrase())) {
@@ -259,19 +293,30 @@ public final class RecoveryViewModel implements PageLogic {
     /** Nothing is built while nobody can be sure of the passphrase. */
     public Optional<Problem> doubt() {
         return passphrase.differs() && wanted().getValue()
-                ? Optional.of(Problem.blocking(ProblemCode.PASSPHRASE_DIFFERS, Map.of()).at(Field.of(REPEAT))) : Optional.empty();
+                ? Optional.of(Problem.blocking(ProblemCode.PASSPHRASE_DIFFERS, Map.of())
+                        .at(Field.of(REPEAT)))
+                : Optional.empty();
     }
 
     private static Problem empty(String path) {
-        return Problem.blocking(ProblemCode.FIELD_EMPTY, Map.of("field", "@field." + path)).at(Field.of(path));
+        return Problem.blocking(ProblemCode.FIELD_EMPTY, Map.of("field", "@field." + path))
+                .at(Field.of(path));
     }
 
     private void tell(String path) {
-        model.tell(path, wanted().getValue() ? wrong().stream().filter(problem -> Field.of(path).equals(problem.field())).toList() : List.of());
+        model.tell(
+                path,
+                wanted().getValue()
+                        ? wrong().stream()
+                                .filter(problem -> Field.of(path).equals(problem.field()))
+                                .toList()
+                        : List.of());
     }
 
     private void judge() {
-        strength.set(Strength.of(field(PASSPHRASE).textProperty().get(), List.of("hearth", model.get().name())));
+        strength.set(Strength.of(
+                field(PASSPHRASE).textProperty().get(),
+                List.of("hearth", model.get().name())));
         List<Problem> found = new ArrayList<>(model.problems(path -> path.startsWith("recovery.")));
         if (wanted().getValue()) {
             found.addAll(wrong());
@@ -279,7 +324,8 @@ public final class RecoveryViewModel implements PageLogic {
         }
         problems.set(List.copyOf(found));
         // A repetition that has become right, or wrong by a change of the first one, says so at once.
-        if (model.toldProperty().get().stream().anyMatch(problem -> Field.of(REPEAT).equals(problem.field()))) {
+        if (model.toldProperty().get().stream()
+                .anyMatch(problem -> Field.of(REPEAT).equals(problem.field()))) {
             tell(REPEAT);
         }
     }

@@ -14,7 +14,9 @@ public enum Strength {
     GOOD(0.8),
     STRONG(1);
 
-    /** Longer ones are judged by their beginning: they are no weaker than it, and guessing at them takes long itself. */
+    /**
+     * Longer ones are judged by their beginning: they are no weaker than it, and guessing at them takes long itself.
+     */
     private static final int JUDGED = 72;
 
     private final double share;
@@ -38,7 +40,9 @@ public enum Strength {
         if (passphrase.isEmpty()) {
             return NONE;
         }
-        int score = Judge.ZXCVBN.measure(passphrase.substring(0, Math.min(JUDGED, passphrase.length())), known).getScore();
+        int score = Judge.ZXCVBN
+                .measure(passphrase.substring(0, Math.min(JUDGED, passphrase.length())), known)
+                .getScore();
         return switch (score) {
             case 0 -> VERY_WEAK;
             case 1 -> WEAK;

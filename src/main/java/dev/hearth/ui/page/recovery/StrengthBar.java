@@ -32,7 +32,9 @@ final class StrengthBar extends HBox {
             String text = texts.get("strength." + is.id());
             word.setText(text);
             bar.setAccessibleText(text);
-            String look = is == Strength.NONE ? "h-muted" : is.enough() ? "h-done" : is.compareTo(Strength.WEAK) <= 0 ? "h-failed" : "h-warn";
+            String look = is == Strength.NONE
+                    ? "h-muted"
+                    : is.enough() ? "h-done" : is.compareTo(Strength.WEAK) <= 0 ? "h-failed" : "h-warn";
             for (Node part : List.of(bar, word)) {
                 part.getStyleClass().removeAll("h-muted", "h-failed", "h-warn", "h-done");
                 part.getStyleClass().add(look);

@@ -55,6 +55,7 @@ final class ChangesCard extends Column {
     private final Map<Problem, ProblemRow> problems = new HashMap<>();
     /** What the headline is about. */
     private final ObservableValue<State> told;
+
     private Optional<Prepared> grouped = Optional.empty();
     private String said = "";
 
@@ -78,12 +79,15 @@ final class ChangesCard extends Column {
         filter.managedProperty().bind(filter.visibleProperty());
         restarts = new RestartsBox(model, texts);
         Card card = new Card(Icon.LIST, texts.get("review.changes.title"), headline, restarts, filter, scroll)
-                .withTools(Buttons.says(Buttons.of("review-again", Icon.RETRY, texts.get("review.again"), model::look), texts.get("help.review-again")));
+                .withTools(Buttons.says(
+                        Buttons.of("review-again", Icon.RETRY, texts.get("review.again"), model::look),
+                        texts.get("help.review-again")));
         VBox.setVgrow(card, Priority.ALWAYS);
         getChildren().add(card);
         told = SteadySign.of(model.stateProperty(), state -> state.phase() == Phase.LOOKING, State.none());
         told.subscribe(this::headline);
-        // Why there is no plan is known a moment after that there is none, and how long it takes a moment after the plan.
+        // Why there is no plan is known a moment after that there is none, and how long it takes a moment after the
+        // plan.
         model.stateProperty().subscribe(state -> show());
         model.problems().subscribe(problems -> show());
         model.suppliesProperty().subscribe(supplies -> headline(told.getValue()));
@@ -118,15 +122,18 @@ final class ChangesCard extends Column {
         filter.show();
         List<Node> rows = new ArrayList<>();
         if (model.filterProperty().get().isAll()) {
-            model.problems().getValue().stream().filter(problem -> problem.code() != ProblemCode.RESTART_UNCONFIRMED).distinct()
+            model.problems().getValue().stream()
+                    .filter(problem -> problem.code() != ProblemCode.RESTART_UNCONFIRMED)
+                    .distinct()
                     .forEach(problem -> rows.add(problems.computeIfAbsent(problem, this::row)));
         }
         Map<String, Map<String, List<Change>>> shown = model.shown();
-        state.prepared().ifPresent(prepared -> shown.forEach((place, changes) -> {
-            PlaceGroup group = groups.computeIfAbsent(place, some -> group(prepared, some));
-            group.show(changes);
-            rows.add(group);
-        }));
+        state.prepared()
+                .ifPresent(prepared -> shown.forEach((place, changes) -> {
+                    PlaceGroup group = groups.computeIfAbsent(place, some -> group(prepared, some));
+                    group.show(changes);
+                    rows.add(group);
+                }));
         if (shown.isEmpty() && state.dry().count() > 0) {
             rows.add(new Fact(Icon.NOT_CHECKED, "h-muted", texts.get("review.filter.nothing"), "h-muted"));
         }
@@ -139,23 +146,33 @@ final class ChangesCard extends Column {
     /** What is entered on another page is led to. */
     private ProblemRow row(Problem problem) {
         ProblemRow row = new ProblemRow(problem, texts);
-        Optional.ofNullable(problem.field()).flatMap(PageId::of).filter(page -> page != PageId.REVIEW).ifPresent(page -> row.with(
-                Buttons.of("review-go-" + page.id(), Icon.NEXT,
+        Optional.ofNullable(problem.field())
+                .flatMap(PageId::of)
+                .filter(page -> page != PageId.REVIEW)
+                .ifPresent(page -> row.with(Buttons.of(
+                        "review-go-" + page.id(),
+                        Icon.NEXT,
                         texts.get("cluster.asked.go", Map.of("page", texts.get("page." + page.id() + ".title"))),
-                        () -> model.lead(problem), "small")));
+                        () -> model.lead(problem),
+                        "small")));
         return row;
     }
 
     private PlaceGroup group(Prepared prepared, String place) {
-        Optional<NodeSpec> node = prepared.spec().nodes().stream().filter(some -> some.name().equals(place)).findFirst();
-        PlaceGroup group = new PlaceGroup(place, node.map(new Rights(texts)::of).orElse(""), new ChangeRows(prepared.plan(), texts), texts);
+        Optional<NodeSpec> node = prepared.spec().nodes().stream()
+                .filter(some -> some.name().equals(place))
+                .findFirst();
+        PlaceGroup group = new PlaceGroup(
+                place, node.map(new Rights(texts)::of).orElse(""), new ChangeRows(prepared.plan(), texts), texts);
         group.open(open(prepared, place));
         return group;
     }
 
     private boolean open(Prepared prepared, String place) {
         List<NodeSpec> nodes = prepared.spec().nodes();
-        return !model.filterProperty().get().isAll() || nodes.size() <= UNFOLDED || nodes.stream().skip(1).noneMatch(node -> node.name().equals(place));
+        return !model.filterProperty().get().isAll()
+                || nodes.size() <= UNFOLDED
+                || nodes.stream().skip(1).noneMatch(node -> node.name().equals(place));
     }
 
     /** What was looked for is seen; when nothing is looked for any more, all is as in the beginning. */
@@ -164,21 +181,46 @@ final class ChangesCard extends Column {
     }
 
     private void headline(State state) {
-        age.setText(state.at().map(at -> texts.get("review.age", Map.of("age", Age.of(at, clock.instant(), texts)))).orElse(""));
+        age.setText(state.at()
+                .map(at -> texts.get("review.age", Map.of("age", Age.of(at, clock.instant(), texts))))
+                .orElse(""));
         // Where all is there for a plan, it is being made.
         headline.setVisible(state.phase() != Phase.NONE || model.spec().isEmpty());
         String count = String.valueOf(state.dry().count());
         String right = String.valueOf(state.dry().right().size());
         switch (state.phase()) {
             case NONE -> say(Icon.PENDING, "h-muted", texts.get("review.none"));
-            case LOOKING -> say(Icon.LOOKING, "h-running", texts.get("review.looking", Map.of(
-                    "looked", String.valueOf(state.dry().looked()),
-                    "steps", state.prepared().map(some -> String.valueOf(some.plan().size())).orElse("…"))));
+            case LOOKING ->
+                say(
+                        Icon.LOOKING,
+                        "h-running",
+                        texts.get(
+                                "review.looking",
+                                Map.of(
+                                        "looked", String.valueOf(state.dry().looked()),
+                                        "steps",
+                                                state.prepared()
+                                                        .map(some -> String.valueOf(
+                                                                some.plan().size()))
+                                                        .orElse("…"))));
             case FAILED -> say(Icon.ERROR, "h-failed", texts.get("review.failed"));
-            case LOOKED -> say(!state.dry().problems().isEmpty() ? Icon.ERROR : held() ? Icon.INFO : Icon.OK,
-                    !state.dry().problems().isEmpty() ? "h-failed" : held() ? "h-muted" : "h-done",
-                            texts.get(state.blind() ? "review.blind" : state.dry().count() == 0 ? "review.nothing" : "review.counted",
-                            Map.of("count", count, "right", right, "time", model.forecast(state).map(known -> time.of(known.all())).orElse(""))));
+            case LOOKED ->
+                say(
+                        !state.dry().problems().isEmpty() ? Icon.ERROR : held() ? Icon.INFO : Icon.OK,
+                        !state.dry().problems().isEmpty() ? "h-failed" : held() ? "h-muted" : "h-done",
+                        texts.get(
+                                state.blind()
+                                        ? "review.blind"
+                                        : state.dry().count() == 0 ? "review.nothing" : "review.counted",
+                                Map.of(
+                                        "count",
+                                        count,
+                                        "right",
+                                        right,
+                                        "time",
+                                        model.forecast(state)
+                                                .map(known -> time.of(known.all()))
+                                                .orElse(""))));
         }
     }
 

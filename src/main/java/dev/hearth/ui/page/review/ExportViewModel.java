@@ -18,6 +18,7 @@ import javafx.beans.value.ObservableValue;
 public final class ExportViewModel {
     /** As the desktop knows plan files: they open in Hearth (installers' MIME type). */
     static final String PLAN = ".hearth.yaml";
+
     static final String SCRIPT = ".sh";
     private final PageContext context;
     private final Inquiry<Path> writing;
@@ -42,7 +43,10 @@ public final class ExportViewModel {
 
     /** Shows the script that would be written; nothing happens while a problem blocks. */
     void show() {
-        context.draft().spec().ifPresent(spec -> reading.ask(() -> context.bench().operations().script(spec).lines().toList()));
+        context.draft()
+                .spec()
+                .ifPresent(spec -> reading.ask(
+                        () -> context.bench().operations().script(spec).lines().toList()));
     }
 
     void close() {
@@ -52,9 +56,12 @@ public final class ExportViewModel {
     /** The next line with these words, whatever their case; after the last one comes the first. */
     static OptionalInt find(List<String> lines, String words, int from) {
         String wanted = words.strip().toLowerCase(Locale.ROOT);
-        return wanted.isEmpty() ? OptionalInt.empty()
-                : IntStream.range(0, lines.size()).map(step -> (from + step) % lines.size())
-                        .filter(line -> lines.get(line).toLowerCase(Locale.ROOT).contains(wanted)).findFirst();
+        return wanted.isEmpty()
+                ? OptionalInt.empty()
+                : IntStream.range(0, lines.size())
+                        .map(step -> (from + step) % lines.size())
+                        .filter(line -> lines.get(line).toLowerCase(Locale.ROOT).contains(wanted))
+                        .findFirst();
     }
 
     /** Whether there is a plan that a script can be made of: one in which nothing blocks. */

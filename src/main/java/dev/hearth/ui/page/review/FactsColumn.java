@@ -34,13 +34,14 @@ final class FactsColumn extends Column {
         platform = new PlatformCard(texts);
         untouched.setId("review-untouched");
         setSpacing(16);
-        getChildren().addAll(
-                new Card(Icon.SHIELD, texts.get("review.quorum.title"), quorum),
-                new TimeCard(model, texts),
-                new DownloadsCard(model, texts),
-                new RightsCard(model, texts),
-                platform,
-                new Card(Icon.UNTOUCHED, texts.get("review.untouched.title"), untouched));
+        getChildren()
+                .addAll(
+                        new Card(Icon.SHIELD, texts.get("review.quorum.title"), quorum),
+                        new TimeCard(model, texts),
+                        new DownloadsCard(model, texts),
+                        new RightsCard(model, texts),
+                        platform,
+                        new Card(Icon.UNTOUCHED, texts.get("review.untouched.title"), untouched));
         model.stateProperty().subscribe(this::show);
     }
 
@@ -49,11 +50,17 @@ final class FactsColumn extends Column {
             standing = model.quorum();
             quorum.getChildren().setAll(standing.stream().map(this::sentence).toList());
         }
-        platform.show(model.spec().map(spec -> facts.of(spec, state.dry().evidence(BudgetText.STEP))).orElse(List.of()));
+        platform.show(model.spec()
+                .map(spec -> facts.of(spec, state.dry().evidence(BudgetText.STEP)))
+                .orElse(List.of()));
         List<String> lines = new Untouched(texts).of(model.spec(), state);
         if (!lines.equals(left)) {
             left = lines;
-            untouched.getChildren().setAll(lines.stream().map(line -> new Fact(Icon.UNTOUCHED, "h-muted", line, "h-small")).toList());
+            untouched
+                    .getChildren()
+                    .setAll(lines.stream()
+                            .map(line -> new Fact(Icon.UNTOUCHED, "h-muted", line, "h-small"))
+                            .toList());
         }
     }
 

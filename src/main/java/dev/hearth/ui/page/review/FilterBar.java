@@ -60,10 +60,16 @@ final class FilterBar extends Column {
         });
         place = box("place");
         component = box("component");
-        Button all = Buttons.of("changes-all", Icon.LIST, texts.get("review.filter.clear"), () -> {
-            model.filterProperty().set(ChangeFilter.ALL);
-            search.requestFocus();
-        }, Styles.FLAT, Styles.SMALL);
+        Button all = Buttons.of(
+                "changes-all",
+                Icon.LIST,
+                texts.get("review.filter.clear"),
+                () -> {
+                    model.filterProperty().set(ChangeFilter.ALL);
+                    search.requestFocus();
+                },
+                Styles.FLAT,
+                Styles.SMALL);
         all.setMinWidth(USE_PREF_SIZE);
         counted.setId("changes-counted");
         result = new HBox(8, counted, Words.gap(), all);
@@ -82,7 +88,8 @@ final class FilterBar extends Column {
     }
 
     private ComboBox<Choice> box(String id) {
-        ComboBox<Choice> box = new Dropdown<>("changes-" + id, texts.get("review.filter." + id), texts.get("help.changes-filter"), Choice::words);
+        ComboBox<Choice> box = new Dropdown<>(
+                "changes-" + id, texts.get("review.filter." + id), texts.get("help.changes-filter"), Choice::words);
         box.setMinWidth(80);
         box.setPrefWidth(150);
         return box;
@@ -100,19 +107,38 @@ final class FilterBar extends Column {
 
     /** What can be chosen, with how many changes of the whole plan are there, and what is. */
     void show() {
-        Map<String, Map<String, List<Change>>> changes = model.stateProperty().get().dry().changes();
+        Map<String, Map<String, List<Change>>> changes =
+                model.stateProperty().get().dry().changes();
         ChangeFilter filter = model.filterProperty().get();
         showing = true;
-        choices(place, filter.place(), "review.filter.place.all", changes.keySet().stream()
-                .map(id -> new Choice(id, counted(words.place(id), new ChangeFilter(id, "", "").of(changes, words)))));
-        choices(component, filter.component(), "review.filter.component.all", changes.values().stream().flatMap(some -> some.keySet().stream()).distinct()
-                .map(id -> new Choice(id, counted(words.component(id), new ChangeFilter("", id, "").of(changes, words)))));
+        choices(
+                place,
+                filter.place(),
+                "review.filter.place.all",
+                changes.keySet().stream()
+                        .map(id -> new Choice(
+                                id, counted(words.place(id), new ChangeFilter(id, "", "").of(changes, words)))));
+        choices(
+                component,
+                filter.component(),
+                "review.filter.component.all",
+                changes.values().stream()
+                        .flatMap(some -> some.keySet().stream())
+                        .distinct()
+                        .map(id -> new Choice(
+                                id, counted(words.component(id), new ChangeFilter("", id, "").of(changes, words)))));
         if (!search.getText().equals(filter.text())) {
             search.setText(filter.text());
         }
         showing = false;
         result.setVisible(!filter.isAll());
-        counted.setText(texts.get("review.filter.counted", Map.of("shown", String.valueOf(Dry.count(model.shown())), "count", String.valueOf(Dry.count(changes)))));
+        counted.setText(texts.get(
+                "review.filter.counted",
+                Map.of(
+                        "shown",
+                        String.valueOf(Dry.count(model.shown())),
+                        "count",
+                        String.valueOf(Dry.count(changes)))));
     }
 
     private static String counted(String name, Map<String, Map<String, List<Change>>> some) {
@@ -121,10 +147,14 @@ final class FilterBar extends Column {
 
     /** What was chosen stays chosen, as long as there is such a thing. */
     private void choices(ComboBox<Choice> box, String chosen, String all, Stream<Choice> some) {
-        List<Choice> choices = Stream.concat(Stream.of(new Choice("", texts.get(all))), some).toList();
+        List<Choice> choices =
+                Stream.concat(Stream.of(new Choice("", texts.get(all))), some).toList();
         if (!choices.equals(box.getItems())) {
             box.getItems().setAll(choices);
         }
-        box.setValue(choices.stream().filter(choice -> choice.id().equals(chosen)).findFirst().orElse(choices.getFirst()));
+        box.setValue(choices.stream()
+                .filter(choice -> choice.id().equals(chosen))
+                .findFirst()
+                .orElse(choices.getFirst()));
     }
 }

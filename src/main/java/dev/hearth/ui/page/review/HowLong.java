@@ -22,7 +22,8 @@ record HowLong(Texts texts) {
         if (most <= 1) {
             return texts.get("review.time.short");
         }
-        return least >= most ? texts.get("review.time.about", Map.of("minutes", String.valueOf(most)))
+        return least >= most
+                ? texts.get("review.time.about", Map.of("minutes", String.valueOf(most)))
                 : texts.get("review.time.range", Map.of("least", String.valueOf(least), "most", String.valueOf(most)));
     }
 
@@ -34,7 +35,8 @@ record HowLong(Texts texts) {
 
     /** How much of it waits for others; empty when that does not count. */
     Optional<String> outside(Forecast forecast) {
-        return forecast.outside().most().toSeconds() < MINUTE / 2 ? Optional.empty()
+        return forecast.outside().most().toSeconds() < MINUTE / 2
+                ? Optional.empty()
                 : Optional.of(texts.get("review.time.outside", Map.of("time", of(forecast.outside()))));
     }
 
@@ -42,16 +44,29 @@ record HowLong(Texts texts) {
     List<String> basis(Forecast forecast, Optional<Supplies> supplies) {
         List<String> lines = new ArrayList<>();
         String steps = forecast.known() == 0 ? "none" : forecast.known() == forecast.steps() ? "all" : "some";
-        lines.add(texts.get("review.time.steps." + steps + (forecast.runs() == 1 ? ".one" : ""),
-                Map.of("known", String.valueOf(forecast.known()), "steps", String.valueOf(forecast.steps()), "runs", String.valueOf(forecast.runs()))));
-        supplies.filter(known -> known.bytes() > 0).ifPresent(known -> lines.add(known.speed()
-                .map(speed -> texts.get("review.time.line", Map.of("speed", String.valueOf(Math.max(1, Math.round(speed * 8 / 1e6))))))
-                .orElseGet(() -> texts.get("review.time.line.unknown"))));
-        supplies.flatMap(Supplies::answer).ifPresent(answer -> lines.add(texts.get("review.time.answer", Map.of("millis", millis(answer)))));
+        lines.add(texts.get(
+                "review.time.steps." + steps + (forecast.runs() == 1 ? ".one" : ""),
+                Map.of(
+                        "known",
+                        String.valueOf(forecast.known()),
+                        "steps",
+                        String.valueOf(forecast.steps()),
+                        "runs",
+                        String.valueOf(forecast.runs()))));
+        supplies.filter(known -> known.bytes() > 0)
+                .ifPresent(known -> lines.add(known.speed()
+                        .map(speed -> texts.get(
+                                "review.time.line",
+                                Map.of("speed", String.valueOf(Math.max(1, Math.round(speed * 8 / 1e6))))))
+                        .orElseGet(() -> texts.get("review.time.line.unknown"))));
+        supplies.flatMap(Supplies::answer)
+                .ifPresent(answer -> lines.add(texts.get("review.time.answer", Map.of("millis", millis(answer)))));
         return List.copyOf(lines);
     }
 
     private static String millis(Duration answer) {
-        return answer.toMillis() >= 10 ? String.valueOf(answer.toMillis()) : String.format(Locale.ROOT, "%.1f", answer.toNanos() / 1e6);
+        return answer.toMillis() >= 10
+                ? String.valueOf(answer.toMillis())
+                : String.format(Locale.ROOT, "%.1f", answer.toNanos() / 1e6);
     }
 }

@@ -20,7 +20,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The changes at one place, which fold. It stays the same one while the plan is looked at, so that it keeps the focus and how it is folded. */
+/**
+ * The changes at one place, which fold. It stays the same one while the plan is looked at, so that it keeps the focus
+ * and how it is folded.
+ */
 final class PlaceGroup extends Column {
     private final ChangeRows rows;
     private final Texts texts;
@@ -28,6 +31,7 @@ final class PlaceGroup extends Column {
     private final Label count = Words.line("", "h-small", "h-muted");
     /** Seen when the rest is folded, too. */
     private final Fact reboot;
+
     private final FoldButton fold;
     private Map<String, List<Change>> shown = Map.of();
 
@@ -38,7 +42,12 @@ final class PlaceGroup extends Column {
         this.texts = texts;
         setId("changes-" + place);
         Map<String, String> name = Map.of("place", new ChangeWords(texts).place(place));
-        fold = new FoldButton("fold-" + place, texts.get("review.changes.unfold", name), texts.get("review.changes.fold", name), false, body);
+        fold = new FoldButton(
+                "fold-" + place,
+                texts.get("review.changes.unfold", name),
+                texts.get("review.changes.fold", name),
+                false,
+                body);
         HBox title = rows.head(place);
         title.getChildren().addAll(count, Words.gap(), Words.line(login, "h-small", "h-muted"));
         HBox.setHgrow(title, Priority.ALWAYS);
@@ -65,7 +74,9 @@ final class PlaceGroup extends Column {
         }
         shown = byComponent;
         int some = Dry.count(Map.of("", byComponent));
-        count.setText(texts.get(some == 1 ? "review.changes.count.one" : "review.changes.count", Map.of("count", String.valueOf(some))));
+        count.setText(texts.get(
+                some == 1 ? "review.changes.count.one" : "review.changes.count",
+                Map.of("count", String.valueOf(some))));
         reboot.setVisible(Dry.restarts(byComponent));
         body.getChildren().setAll(rows.rows(byComponent));
     }

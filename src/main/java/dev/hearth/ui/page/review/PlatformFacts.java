@@ -39,17 +39,33 @@ final class PlatformFacts {
             return List.of();
         }
         List<Row> rows = new ArrayList<>();
-        rows.add(new Row("domain", texts.get("review.domain", Map.of("domain", platform.domain(), "address", spec.addresses().traefik().toString()))));
+        rows.add(new Row(
+                "domain",
+                texts.get(
+                        "review.domain",
+                        Map.of(
+                                "domain",
+                                platform.domain(),
+                                "address",
+                                spec.addresses().traefik().toString()))));
         rows.add(new Row("certificate", certificate(platform.certificates())));
         rows.add(new Row("budget", BudgetText.of(platform, kept, texts)));
         rows.add(new Row("git", git(platform.git())));
         rows.add(new Row("argo", texts.get(platform.highAvailability() ? "review.argo.ha" : "review.argo.one")));
         RecoverySpec kit = platform.recovery();
-        rows.add(new Row("kit", kit.keptAt() == null ? texts.get("review.kit.nowhere", Map.of("file", kit.file()))
-                : texts.get("review.kit", Map.of("file", kit.file(), "kept", kit.keptAt()))));
+        rows.add(new Row(
+                "kit",
+                kit.keptAt() == null
+                        ? texts.get("review.kit.nowhere", Map.of("file", kit.file()))
+                        : texts.get("review.kit", Map.of("file", kit.file(), "kept", kit.keptAt()))));
         Optional.ofNullable(kit.restore()).ifPresent(older -> rows.add(new Row("restore", older)));
         if (!platform.services().isEmpty()) {
-            rows.add(new Row("services", platform.services().stream().map(OutsideService::name).map(platform::host).collect(Collectors.joining(", "))));
+            rows.add(new Row(
+                    "services",
+                    platform.services().stream()
+                            .map(OutsideService::name)
+                            .map(platform::host)
+                            .collect(Collectors.joining(", "))));
         }
         return rows;
     }
@@ -57,13 +73,22 @@ final class PlatformFacts {
     private String certificate(CertificateSource source) {
         return switch (source) {
             case CertificateSource.PrivateCa own -> texts.get("review.certificate.own");
-            case CertificateSource.Acme acme -> texts.get("review.certificate.acme", Map.of("server", server(acme.servers()),
-                    "provider", texts.get("input.certificates.provider." + acme.provider().id())));
+            case CertificateSource.Acme acme ->
+                texts.get(
+                        "review.certificate.acme",
+                        Map.of(
+                                "server",
+                                server(acme.servers()),
+                                "provider",
+                                texts.get("input.certificates.provider."
+                                        + acme.provider().id())));
         };
     }
 
     private String server(AcmeServers servers) {
-        return servers.authority().isPresent() ? texts.get("review.lets-encrypt") : URI.create(servers.production()).getHost();
+        return servers.authority().isPresent()
+                ? texts.get("review.lets-encrypt")
+                : URI.create(servers.production()).getHost();
     }
 
     private String git(GitTarget target) {
@@ -71,7 +96,8 @@ final class PlatformFacts {
             case GitTarget.None none -> texts.get("review.git.none");
             case GitTarget.Folder folder -> texts.get("review.git.folder", Map.of("path", folder.path()));
             case GitTarget.Ssh ssh -> texts.get("review.git.server", Map.of("url", ssh.url(), "branch", ssh.branch()));
-            case GitTarget.Https https -> texts.get("review.git.server", Map.of("url", https.url(), "branch", https.branch()));
+            case GitTarget.Https https ->
+                texts.get("review.git.server", Map.of("url", https.url(), "branch", https.branch()));
         };
     }
 }

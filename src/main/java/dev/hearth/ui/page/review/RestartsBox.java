@@ -31,7 +31,11 @@ final class RestartsBox extends Column {
     }
 
     void focusFirst() {
-        getChildren().stream().filter(CheckBox.class::isInstance).map(CheckBox.class::cast).filter(tick -> !tick.isSelected()).findFirst()
+        getChildren().stream()
+                .filter(CheckBox.class::isInstance)
+                .map(CheckBox.class::cast)
+                .filter(tick -> !tick.isSelected())
+                .findFirst()
                 .ifPresent(CheckBox::requestFocus);
     }
 
@@ -39,11 +43,18 @@ final class RestartsBox extends Column {
         List<String> nodes = model.restarts();
         if (!nodes.equals(shown)) {
             shown = nodes;
-            getChildren().setAll(new Fact(Icon.WARNING, "h-warn", texts.get(nodes.size() == 1 ? "review.restarts.one" : "review.restarts",
-                    Map.of("nodes", String.join(", ", nodes)))));
+            getChildren()
+                    .setAll(new Fact(
+                            Icon.WARNING,
+                            "h-warn",
+                            texts.get(
+                                    nodes.size() == 1 ? "review.restarts.one" : "review.restarts",
+                                    Map.of("nodes", String.join(", ", nodes)))));
             nodes.forEach(node -> getChildren().add(tick(node)));
         }
-        getChildren().stream().filter(CheckBox.class::isInstance).map(CheckBox.class::cast)
+        getChildren().stream()
+                .filter(CheckBox.class::isInstance)
+                .map(CheckBox.class::cast)
                 .forEach(tick -> tick.setSelected(model.agreedProperty().get().contains(tick.getUserData())));
         setVisible(!nodes.isEmpty());
         setManaged(!nodes.isEmpty());

@@ -26,7 +26,8 @@ public final class ReviewPage implements Page {
     private final ChangesCard changes;
     private final Overlay view;
 
-    public ReviewPage(ReviewViewModel model, ExportViewModel exports, Texts texts, InstantSource clock, Desktop desktop) {
+    public ReviewPage(
+            ReviewViewModel model, ExportViewModel exports, Texts texts, InstantSource clock, Desktop desktop) {
         this.model = model;
         changes = new ChangesCard(model, texts, clock);
         // What the facts leave; in a small window they give way first.
@@ -45,7 +46,10 @@ public final class ReviewPage implements Page {
         facts.setMinWidth(334);
         view = new Overlay(new HBox(changes, facts));
         model.onLeft(exports::close);
-        exports.scriptProperty().subscribe(state -> state.answer().ifPresentOrElse(script -> view.show(ScriptDialog.of(script, texts, exports::close)), view::hide));
+        exports.scriptProperty()
+                .subscribe(state -> state.answer()
+                        .ifPresentOrElse(
+                                script -> view.show(ScriptDialog.of(script, texts, exports::close)), view::hide));
         view.addEventHandler(KeyEvent.KEY_PRESSED, key -> {
             if (SEARCH.match(key)) {
                 changes.focusSearch();

@@ -45,7 +45,9 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
-/** The plan and what a dry run of it finds: looked for when the page is entered, and again when the draft has changed. */
+/**
+ * The plan and what a dry run of it finds: looked for when the page is entered, and again when the draft has changed.
+ */
 public final class ReviewViewModel implements PageLogic, Looking.Watcher {
     static final Field RESTARTS = Field.of("review.restarts");
 
@@ -57,12 +59,14 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
     private final ObjectProperty<ChangeFilter> filter = new SimpleObjectProperty<>(ChangeFilter.ALL);
     /** Machines that may restart, for the plan that was looked at. */
     private final ObjectProperty<Set<String>> agreed = new SimpleObjectProperty<>(Set.of());
+
     private Optional<ClusterSpec> asked = Optional.empty();
     private final ChangeWords words;
     private final Inquiry<Supplies> supplies;
     private final Looking looking;
     /** What a run of this cluster left that was begun and not finished, by its journal; empty when there is none. */
     private final Inquiry<Optional<Continued>> begun;
+
     private Continued continued = Continued.NOTHING;
     private boolean goesOn;
     private boolean entered;
@@ -78,11 +82,12 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
         this.supplies = new Inquiry<>(context.background(), context.ui());
         this.looking = new Looking(context.bench(), context.background(), context.ui());
         this.begun = new Inquiry<>(context.background(), context.ui());
-        begun.stateProperty().addListener((all, was, is) -> is.answer().ifPresent(answer -> {
-            goesOn = answer.isPresent();
-            continued = answer.orElse(Continued.NOTHING).with(continued.last());
-            judge();
-        }));
+        begun.stateProperty()
+                .addListener((all, was, is) -> is.answer().ifPresent(answer -> {
+                    goesOn = answer.isPresent();
+                    continued = answer.orElse(Continued.NOTHING).with(continued.last());
+                    judge();
+                }));
         model.draftProperty().addListener((all, was, is) -> judge());
         // What was found before a run, or of another cluster, is not what there is now.
         model.ranProperty().addListener((all, was, is) -> forget());
@@ -117,7 +122,11 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
     @Override
     public ObservableValue<String> summary() {
         return state.map(now -> now.phase() == Phase.LOOKED && !now.blind()
-                ? context.texts().get("review.summary", Map.of("count", String.valueOf(now.dry().count()))) : "");
+                ? context.texts()
+                        .get(
+                                "review.summary",
+                                Map.of("count", String.valueOf(now.dry().count())))
+                : "");
     }
 
     @Override
@@ -253,19 +262,29 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
         boolean ended = Looking.ended(entries);
         Dry dry = now.dry().with(entries, prepared);
         continued = ended ? continued.with(Optional.of(dry)) : continued;
-        set(new State(ended ? Phase.LOOKED : now.phase(), Optional.of(prepared), dry, Optional.empty(), ended
-                ? Optional.of(context.clock().instant()) : Optional.empty()));
+        set(new State(
+                ended ? Phase.LOOKED : now.phase(),
+                Optional.of(prepared),
+                dry,
+                Optional.empty(),
+                ended ? Optional.of(context.clock().instant()) : Optional.empty()));
         if (ended) {
             filter.set(filter.get().within(dry.changes()));
-            supplies.ask(() -> context.bench().operations().supplies(prepared.spec(), prepared.releases(), files(prepared, dry)));
+            supplies.ask(() ->
+                    context.bench().operations().supplies(prepared.spec(), prepared.releases(), files(prepared, dry)));
         }
     }
 
     /** Machines that the plan restarts; until all of them were looked at also those that may turn out to need none. */
     public List<String> restarts() {
         State now = state.get();
-        return now.phase() != Phase.LOOKING ? now.dry().restarts() : model.spec().stream()
-                .flatMap(spec -> spec.nodes().stream().filter(node -> spec.mends(node).stream().anyMatch(Mend::restarts))).map(NodeSpec::name).toList();
+        return now.phase() != Phase.LOOKING
+                ? now.dry().restarts()
+                : model.spec().stream()
+                        .flatMap(spec -> spec.nodes().stream()
+                                .filter(node -> spec.mends(node).stream().anyMatch(Mend::restarts)))
+                        .map(NodeSpec::name)
+                        .toList();
     }
 
     ReadOnlyObjectProperty<Set<String>> agreedProperty() {
@@ -295,8 +314,11 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
 
     /** As it is where that is what was found. */
     Optional<Forecast> forecast(State now) {
-        return now.phase() == Phase.LOOKED && !now.blind() ? now.prepared()
-                .map(plan -> Forecast.of(plan, now.dry(), suppliesProperty().getValue().answer())) : Optional.empty();
+        return now.phase() == Phase.LOOKED && !now.blind()
+                ? now.prepared()
+                        .map(plan -> Forecast.of(
+                                plan, now.dry(), suppliesProperty().getValue().answer()))
+                : Optional.empty();
     }
 
     /** Which changes are shown; all that is counted elsewhere stays that of the whole plan. */
@@ -314,9 +336,14 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
         Releases releases = prepared.releases();
         String here = dry.evidence("desktop/download-k3s").orElse("");
         List<Download> all = new ArrayList<>(List.of(releases.k3s().installer()));
-        releases.k3s().binary().entrySet().stream().sorted(Map.Entry.comparingByKey())
-                .filter(binary -> dry.downloads().contains(binary.getValue().name()) || here.contains(binary.getKey().id())).map(Map.Entry::getValue).forEach(all::add);
-        Optional.ofNullable(prepared.spec().platform()).ifPresent(platform -> all.addAll(releases.manifests(platform.highAvailability())));
+        releases.k3s().binary().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .filter(binary -> dry.downloads().contains(binary.getValue().name())
+                        || here.contains(binary.getKey().id()))
+                .map(Map.Entry::getValue)
+                .forEach(all::add);
+        Optional.ofNullable(prepared.spec().platform())
+                .ifPresent(platform -> all.addAll(releases.manifests(platform.highAvailability())));
         return List.copyOf(all);
     }
 
@@ -334,12 +361,20 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
             unchecked().ifPresent(found::add);
         }
         // The command line tells it before each run; here it stands above the button.
-        model.spec().flatMap(spec -> Optional.ofNullable(spec.platform())).flatMap(platform -> platform.recovery().open()).ifPresent(found::add);
-        List<String> open = restarts().stream().filter(node -> !agreed.get().contains(node)).toList();
+        model.spec()
+                .flatMap(spec -> Optional.ofNullable(spec.platform()))
+                .flatMap(platform -> platform.recovery().open())
+                .ifPresent(found::add);
+        List<String> open =
+                restarts().stream().filter(node -> !agreed.get().contains(node)).toList();
         if (!open.isEmpty()) {
-            found.add(Problem.blocking(ProblemCode.RESTART_UNCONFIRMED, Map.of("nodes", String.join(", ", open))).at(RESTARTS));
+            found.add(Problem.blocking(ProblemCode.RESTART_UNCONFIRMED, Map.of("nodes", String.join(", ", open)))
+                    .at(RESTARTS));
         }
-        problems.set(found.stream().distinct().sorted(Comparator.comparing(Problem::severity)).toList());
+        problems.set(found.stream()
+                .distinct()
+                .sorted(Comparator.comparing(Problem::severity))
+                .toList());
         primary.set(begun() ? left(state.get()) : build(model.get().nodes().size()));
     }
 
@@ -348,19 +383,28 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
         return begun() && asked.filter(continued::on).isPresent() ? Optional.empty() : checks.get();
     }
 
-    /** Another computer has no journal, but the nodes have what was done there. While they are looked at again, what was known holds. */
+    /**
+     * Another computer has no journal, but the nodes have what was done there. While they are looked at again, what was
+     * known holds.
+     */
     private boolean begun() {
         goesOn |= state.get().dry().begun();
         return goesOn;
     }
 
     private String build(int nodes) {
-        return context.texts().get(nodes == 1 ? "review.build.one" : "review.build", Map.of("count", String.valueOf(nodes)));
+        return context.texts()
+                .get(nodes == 1 ? "review.build.one" : "review.build", Map.of("count", String.valueOf(nodes)));
     }
 
     private String left(State now) {
-        int left = now.phase() == Phase.LOOKED && now.dry().problems().isEmpty() ? now.dry().count() : 0;
-        return context.texts().get(left == 0 ? "review.continue" : left == 1 ? "review.continue.one" : "review.continue.left", Map.of("count", String.valueOf(left)));
+        int left = now.phase() == Phase.LOOKED && now.dry().problems().isEmpty()
+                ? now.dry().count()
+                : 0;
+        return context.texts()
+                .get(
+                        left == 0 ? "review.continue" : left == 1 ? "review.continue.one" : "review.continue.left",
+                        Map.of("count", String.valueOf(left)));
     }
 
     /** How far looking is. */
@@ -378,7 +422,8 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
      * @param problem why there is none
      * @param at when looking ended
      */
-    public record State(Phase phase, Optional<Prepared> prepared, Dry dry, Optional<Problem> problem, Optional<Instant> at) {
+    public record State(
+            Phase phase, Optional<Prepared> prepared, Dry dry, Optional<Problem> problem, Optional<Instant> at) {
         /** Whether a problem kept all that there may be to do from being seen. */
         boolean blind() {
             return dry.count() == 0 && !dry.problems().isEmpty();

@@ -31,18 +31,27 @@ record Rights(Texts texts) {
     List<String> of(ClusterSpec spec) {
         Map<Kind, List<String>> kinds = new LinkedHashMap<>();
         for (NodeSpec node : spec.nodes()) {
-            kinds.computeIfAbsent(new Kind(node.access().user(), Way.of(node.access())), kind -> new ArrayList<>()).add(node.name());
+            kinds.computeIfAbsent(new Kind(node.access().user(), Way.of(node.access())), kind -> new ArrayList<>())
+                    .add(node.name());
         }
         List<String> lines = new ArrayList<>();
-        kinds.forEach((kind, nodes) -> lines.add(texts.get("review.rights." + kind.way().name().toLowerCase(Locale.ROOT), Map.of("user", kind.user(),
-                "nodes", nodes.size() > 1 && nodes.size() == spec.nodes().size()
-                        ? texts.get("review.rights.all", Map.of("count", String.valueOf(nodes.size()))) : String.join(", ", nodes)))));
+        kinds.forEach((kind, nodes) -> lines.add(texts.get(
+                "review.rights." + kind.way().name().toLowerCase(Locale.ROOT),
+                Map.of(
+                        "user",
+                        kind.user(),
+                        "nodes",
+                        nodes.size() > 1 && nodes.size() == spec.nodes().size()
+                                ? texts.get("review.rights.all", Map.of("count", String.valueOf(nodes.size())))
+                                : String.join(", ", nodes)))));
         return List.copyOf(lines);
     }
 
     /** As whom, in a few words for a node's own heading. */
     String of(NodeSpec node) {
         Way way = Way.of(node.access());
-        return texts.get(way == Way.ROOT ? "review.rights.as-root" : "review.rights.as-user", Map.of("user", node.access().user()));
+        return texts.get(
+                way == Way.ROOT ? "review.rights.as-root" : "review.rights.as-user",
+                Map.of("user", node.access().user()));
     }
 }

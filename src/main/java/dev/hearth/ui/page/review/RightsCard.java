@@ -35,9 +35,19 @@ final class RightsCard extends Column {
         }
         shown = model.spec();
         setVisible(shown.isPresent());
-        lines.getChildren().setAll(shown.stream().flatMap(spec -> Stream.concat(
-                new Rights(texts).of(spec).stream().map(line -> new Fact(Icon.NODE, "h-muted", line, "h-small")),
-                Stream.of(new Fact(Icon.CLUSTER, "h-muted", texts.get("review.rights.cluster"), "h-small"),
-                        new Fact(Icon.COMPUTER, "h-muted", texts.get("review.rights.desktop"), "h-small")))).toList());
+        lines.getChildren()
+                .setAll(shown.stream()
+                        .flatMap(spec -> Stream.concat(
+                                new Rights(texts)
+                                        .of(spec).stream().map(line -> new Fact(Icon.NODE, "h-muted", line, "h-small")),
+                                Stream.of(
+                                        new Fact(
+                                                Icon.CLUSTER, "h-muted", texts.get("review.rights.cluster"), "h-small"),
+                                        new Fact(
+                                                Icon.COMPUTER,
+                                                "h-muted",
+                                                texts.get("review.rights.desktop"),
+                                                "h-small"))))
+                        .toList());
     }
 }

@@ -24,7 +24,9 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/** The commands behind the plan, to be read: a list of lines, because a text of thousands takes its time to be laid out. */
+/**
+ * The commands behind the plan, to be read: a list of lines, because a text of thousands takes its time to be laid out.
+ */
 final class ScriptDialog {
     private static final KeyCombination SEARCH = KeyCombination.keyCombination("Shortcut+F");
     private static final KeyCombination COPY = KeyCombination.keyCombination("Shortcut+C");
@@ -54,7 +56,8 @@ final class ScriptDialog {
         search.setAccessibleText(texts.get("review.script.search"));
         search.setAccessibleHelp(texts.get("review.script.search.hint"));
         HBox.setHgrow(search, Priority.ALWAYS);
-        search.textProperty().subscribe(words -> find(Math.max(0, lines.getSelectionModel().getSelectedIndex())));
+        search.textProperty()
+                .subscribe(words -> find(Math.max(0, lines.getSelectionModel().getSelectedIndex())));
         search.setOnKeyPressed(key -> {
             if (key.getCode() == KeyCode.ENTER) {
                 find(lines.getSelectionModel().getSelectedIndex() + 1);
@@ -68,11 +71,24 @@ final class ScriptDialog {
     }
 
     private Dialog dialog(Texts texts, Runnable close) {
-        HBox tools = new HBox(6, search, CopyText.copying("script-copy", texts.get("review.script.title"), () -> String.join("\n", lines.getItems()) + "\n", texts));
+        HBox tools = new HBox(
+                6,
+                search,
+                CopyText.copying(
+                        "script-copy",
+                        texts.get("review.script.title"),
+                        () -> String.join("\n", lines.getItems()) + "\n",
+                        texts));
         tools.setAlignment(Pos.CENTER_LEFT);
         Button end = Buttons.of("script-close", Icon.CANCELLED, texts.get("review.script.close"), close);
         HBox buttons = new HBox(Words.gap(), end);
-        Card card = new Card(Icon.SCRIPT, texts.get("review.script.title"), Words.of(texts.get("review.script.explain"), "h-muted"), tools, lines, buttons);
+        Card card = new Card(
+                Icon.SCRIPT,
+                texts.get("review.script.title"),
+                Words.of(texts.get("review.script.explain"), "h-muted"),
+                tools,
+                lines,
+                buttons);
         Dialog dialog = new Dialog("script-dialog", card, search, close);
         card.setMaxWidth(WIDTH);
         dialog.addEventHandler(KeyEvent.KEY_PRESSED, key -> {

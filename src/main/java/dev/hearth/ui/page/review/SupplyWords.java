@@ -19,7 +19,9 @@ record SupplyWords(Texts texts) {
     /** In units of 1000, as file managers and providers of lines have them. */
     static String size(long bytes) {
         double megabytes = bytes / 1e6;
-        return bytes < THOUSAND * THOUSAND ? Math.ceilDiv(bytes, THOUSAND) + " kB" : String.format(Locale.ROOT, megabytes < 10 ? "%.1f MB" : "%.0f MB", megabytes);
+        return bytes < THOUSAND * THOUSAND
+                ? Math.ceilDiv(bytes, THOUSAND) + " kB"
+                : String.format(Locale.ROOT, megabytes < 10 ? "%.1f MB" : "%.0f MB", megabytes);
     }
 
     /** How much comes to this computer. */
@@ -29,15 +31,20 @@ record SupplyWords(Texts texts) {
             return texts.get("review.downloads.none");
         }
         String size = size(supplies.bytes());
-        String key = supplies.bytes() == 0 ? "review.downloads.unmeasured" : supplies.measured() ? "review.downloads.sum" : "review.downloads.at-least";
+        String key = supplies.bytes() == 0
+                ? "review.downloads.unmeasured"
+                : supplies.measured() ? "review.downloads.sum" : "review.downloads.at-least";
         return texts.get(count == 1 ? key + ".one" : key, Map.of("count", String.valueOf(count), "size", size));
     }
 
     /** What does not come again; empty when all does. */
     Optional<String> here(Supplies supplies) {
         int here = supplies.files().size() - supplies.coming().size();
-        return here == 0 || supplies.coming().isEmpty() ? Optional.empty()
-                : Optional.of(texts.get(here == 1 ? "review.downloads.here.one" : "review.downloads.here", Map.of("count", String.valueOf(here))));
+        return here == 0 || supplies.coming().isEmpty()
+                ? Optional.empty()
+                : Optional.of(texts.get(
+                        here == 1 ? "review.downloads.here.one" : "review.downloads.here",
+                        Map.of("count", String.valueOf(here))));
     }
 
     /** @param mirrored whether the plan names a mirror: what a file is checked against comes from there, too */
@@ -48,14 +55,24 @@ record SupplyWords(Texts texts) {
 
     /** How much all nodes pull together; k3s brings images of its own besides. */
     private String pulled(Supplies supplies) {
-        String key = supplies.pulled() == 0 ? "review.images.unmeasured" : supplies.unmeasured() > 0 || supplies.more() ? "review.images.at-least" : "review.images.sum";
+        String key = supplies.pulled() == 0
+                ? "review.images.unmeasured"
+                : supplies.unmeasured() > 0 || supplies.more() ? "review.images.at-least" : "review.images.sum";
         return texts.get(key, Map.of("size", size(supplies.pulled())));
     }
 
     /** An image, how large it is and how many nodes pull it. */
     String pull(Supplies.Pull pull) {
-        return pull.image() + "\n  " + texts.get(pull.nodes() == 1 ? "review.images.pull.one" : "review.images.pull",
-                Map.of("size", pull.size().map(SupplyWords::size).orElseGet(() -> texts.get("review.downloads.size.unknown")), "nodes", String.valueOf(pull.nodes())));
+        return pull.image() + "\n  "
+                + texts.get(
+                        pull.nodes() == 1 ? "review.images.pull.one" : "review.images.pull",
+                        Map.of(
+                                "size",
+                                pull.size()
+                                        .map(SupplyWords::size)
+                                        .orElseGet(() -> texts.get("review.downloads.size.unknown")),
+                                "nodes",
+                                String.valueOf(pull.nodes())));
     }
 
     /**
@@ -65,8 +82,14 @@ record SupplyWords(Texts texts) {
      */
     List<String> images(Supplies supplies, Collection<String> mirrored) {
         List<String> lines = new ArrayList<>();
-        lines.add(texts.get("review.images", Map.of("registries", supplies.images().entrySet().stream()
-                .map(registry -> registry.getKey() + " (" + registry.getValue().size() + ")").collect(Collectors.joining(", ")))));
+        lines.add(texts.get(
+                "review.images",
+                Map.of(
+                        "registries",
+                        supplies.images().entrySet().stream()
+                                .map(registry -> registry.getKey() + " ("
+                                        + registry.getValue().size() + ")")
+                                .collect(Collectors.joining(", ")))));
         lines.add(pulled(supplies));
         if (supplies.more()) {
             lines.add(texts.get("review.images.more"));

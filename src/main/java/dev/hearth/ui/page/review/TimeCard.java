@@ -33,7 +33,11 @@ final class TimeCard extends Column {
         this.model = model;
         this.texts = texts;
         this.words = new HowLong(texts);
-        order = new Pills("order", texts.get("review.order"), ORDERS, ORDERS.stream().map(each -> texts.get("review.order." + each)).toList());
+        order = new Pills(
+                "order",
+                texts.get("review.order"),
+                ORDERS,
+                ORDERS.stream().map(each -> texts.get("review.order." + each)).toList());
         order.onChosen(at -> {
             model.order(ORDERS.get(at));
             mark();
@@ -42,8 +46,16 @@ final class TimeCard extends Column {
         time.setId("review-time");
         basis.setId("review-time-basis");
         outside.managedProperty().bind(outside.visibleProperty());
-        FoldButton more = new FoldButton("review-time-more", texts.get("review.time.more"), texts.get("review.time.less"), true, basis);
-        getChildren().add(new Card(Icon.PENDING, texts.get("review.time.title"), new Column(4, time, outside, basis), order, why).withTools(more));
+        FoldButton more = new FoldButton(
+                "review-time-more", texts.get("review.time.more"), texts.get("review.time.less"), true, basis);
+        getChildren()
+                .add(new Card(
+                                Icon.PENDING,
+                                texts.get("review.time.title"),
+                                new Column(4, time, outside, basis),
+                                order,
+                                why)
+                        .withTools(more));
         model.stateProperty().subscribe(state -> show());
         model.suppliesProperty().subscribe(supplies -> show());
     }
@@ -58,11 +70,16 @@ final class TimeCard extends Column {
         mark();
         Optional<Forecast> forecast = model.forecast();
         Optional<Supplies> supplies = model.suppliesProperty().getValue().answer();
-        boolean nothing = forecast.isPresent() && model.stateProperty().get().dry().count() == 0;
-        time.setText(forecast.map(known -> nothing ? texts.get("review.time.nothing") : words.alone(known.all())).orElse(texts.get("review.time.unknown")));
+        boolean nothing =
+                forecast.isPresent() && model.stateProperty().get().dry().count() == 0;
+        time.setText(forecast.map(known -> nothing ? texts.get("review.time.nothing") : words.alone(known.all()))
+                .orElse(texts.get("review.time.unknown")));
         outside.setText(forecast.flatMap(words::outside).orElse(""));
         outside.setVisible(!outside.getText().isEmpty());
-        basis.getChildren().setAll(forecast.stream().flatMap(known -> words.basis(known, supplies).stream())
-                .map(line -> new Fact(Icon.INFO, "h-muted", line, "h-small", "h-muted")).toList());
+        basis.getChildren()
+                .setAll(forecast.stream()
+                        .flatMap(known -> words.basis(known, supplies).stream())
+                        .map(line -> new Fact(Icon.INFO, "h-muted", line, "h-small", "h-muted"))
+                        .toList());
     }
 }

@@ -31,8 +31,11 @@ record Untouched(Texts texts) {
     List<String> of(Optional<ClusterSpec> spec, State state) {
         List<String> lines = new ArrayList<>();
         boolean sure = state.phase() == Phase.LOOKED && state.dry().problems().isEmpty();
-        String still = spec.stream().flatMap(planned -> planned.nodes().stream()).filter(node -> sure && state.dry().count(node.name()) == 0)
-                .map(NodeSpec::name).collect(Collectors.joining(", "));
+        String still = spec.stream()
+                .flatMap(planned -> planned.nodes().stream())
+                .filter(node -> sure && state.dry().count(node.name()) == 0)
+                .map(NodeSpec::name)
+                .collect(Collectors.joining(", "));
         if (!still.isEmpty()) {
             lines.add(texts.get("review.untouched.nodes", Map.of("nodes", still)));
         }
@@ -42,7 +45,10 @@ record Untouched(Texts texts) {
 
     /** Keys of texts. */
     static List<String> by(Optional<ClusterSpec> spec) {
-        return ALL.entrySet().stream().filter(line -> spec.stream().noneMatch(planned -> line.getValue().stream().anyMatch(planned::mends)))
-                .map(Map.Entry::getKey).toList();
+        return ALL.entrySet().stream()
+                .filter(line -> spec.stream()
+                        .noneMatch(planned -> line.getValue().stream().anyMatch(planned::mends)))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 }

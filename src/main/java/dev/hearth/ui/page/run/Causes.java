@@ -22,8 +22,8 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * What is behind a failure. It is looked for by itself as soon as a step fails, and what Hearth can put right becomes a step of the
- * plan when the user says so. On the window's thread.
+ * What is behind a failure. It is looked for by itself as soon as a step fails, and what Hearth can put right becomes a
+ * step of the plan when the user says so. On the window's thread.
  */
 public final class Causes {
     private final RunViewModel model;
@@ -71,7 +71,10 @@ public final class Causes {
         if (prepared.isEmpty()) {
             return;
         }
-        List<Failure> failures = IntStream.range(0, prepared.get().plan().size()).boxed().flatMap(step -> failure(prepared.get(), step).stream()).toList();
+        List<Failure> failures = IntStream.range(0, prepared.get().plan().size())
+                .boxed()
+                .flatMap(step -> failure(prepared.get(), step).stream())
+                .toList();
         ClusterSpec spec = prepared.get().spec();
         work.stop();
         Work mine = new Work(background, ui);
@@ -93,13 +96,17 @@ public final class Causes {
 
     /** The most likely first; empty when nothing was found, or not yet. */
     List<Finding> of(int step) {
-        return model.planProperty().getValue().flatMap(prepared -> failure(prepared, step))
-                .flatMap(failure -> search.get().seen().map(seen -> seen.causes(failure))).orElse(List.of());
+        return model.planProperty()
+                .getValue()
+                .flatMap(prepared -> failure(prepared, step))
+                .flatMap(failure -> search.get().seen().map(seen -> seen.causes(failure)))
+                .orElse(List.of());
     }
 
     /** Whether what puts it right could be a step of this plan. */
     boolean mendable(Finding cause) {
-        return !cause.offers().isEmpty() && model.planProperty().getValue().filter(Prepared::builds).isPresent();
+        return !cause.offers().isEmpty()
+                && model.planProperty().getValue().filter(Prepared::builds).isPresent();
     }
 
     /** It becomes a part of the plan, and the run goes on by that. */
@@ -108,7 +115,8 @@ public final class Causes {
         if (old.isEmpty() || model.atWork() || !mendable(cause)) {
             return;
         }
-        draft.edit(some -> some.withDecisions(some.decisions().mend(cause.offers().stream().map(Offer::id).toList(), true)));
+        draft.edit(some -> some.withDecisions(
+                some.decisions().mend(cause.offers().stream().map(Offer::id).toList(), true)));
         ClusterSpec spec = old.get().spec().withDecisions(draft.get().decisions());
         BooleanSupplier stays = model.stay();
         Work mine = new Work(background, ui);

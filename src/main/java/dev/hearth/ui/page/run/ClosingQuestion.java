@@ -27,15 +27,20 @@ final class ClosingQuestion {
         this.model = model;
     }
 
-    /** Shows the question and returns at once; {@code close} is called when the run has ended and the user's last answer was to close. */
+    /**
+     * Shows the question and returns at once; {@code close} is called when the run has ended and the user's last answer
+     * was to close.
+     */
     Alert ask(@Nullable Window owner, Runnable close) {
         Texts texts = model.words().texts();
         String errand = "run.close." + model.errand().id();
         ButtonType finish = new ButtonType(texts.get("run.close.finish"), ButtonBar.ButtonData.YES);
         ButtonType stop = new ButtonType(texts.get("run.close.stop"), ButtonBar.ButtonData.NO);
-        ButtonType keep = new ButtonType(texts.get(model.phaseProperty().getValue() == Phase.RUNNING ? errand + ".keep" : "run.close.open"),
+        ButtonType keep = new ButtonType(
+                texts.get(model.phaseProperty().getValue() == Phase.RUNNING ? errand + ".keep" : "run.close.open"),
                 ButtonBar.ButtonData.CANCEL_CLOSE);
-        Alert alert = new Alert(Alert.AlertType.WARNING, texts.get("run.stop." + model.errand().id()), finish, stop, keep);
+        Alert alert = new Alert(
+                Alert.AlertType.WARNING, texts.get("run.stop." + model.errand().id()), finish, stop, keep);
         alert.setHeaderText(texts.get(errand + ".title"));
         alert.setTitle(texts.get(errand + ".title"));
         if (owner != null) {

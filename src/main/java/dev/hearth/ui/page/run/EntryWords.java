@@ -22,10 +22,15 @@ final class EntryWords {
     }
 
     Optional<LogLine> line(Entry entry, Plan plan) {
-        Level level = entry.event() instanceof Event.StepFailed || entry.event() instanceof Event.RunProblem ? Level.PROBLEM : Level.EVENT;
-        return text(entry.event(), "", fact -> fact).map(text -> entry.event() instanceof Event.OfStep of ? LogLine.of(entry.at(), of.step(), level, text, plan)
-                : new LogLine(entry.at(), "", "", level, text))
-                .map(line -> line.as(text(entry.event(), line.step(), words::said).orElse("")));
+        Level level = entry.event() instanceof Event.StepFailed || entry.event() instanceof Event.RunProblem
+                ? Level.PROBLEM
+                : Level.EVENT;
+        return text(entry.event(), "", fact -> fact)
+                .map(text -> entry.event() instanceof Event.OfStep of
+                        ? LogLine.of(entry.at(), of.step(), level, text, plan)
+                        : new LogLine(entry.at(), "", "", level, text))
+                .map(line ->
+                        line.as(text(entry.event(), line.step(), words::said).orElse("")));
     }
 
     /**
@@ -34,7 +39,11 @@ final class EntryWords {
      */
     private Optional<String> text(Event event, String step, UnaryOperator<String> language) {
         return switch (event) {
-            case Event.StepActing e -> said(step, StepStatus.ACTING, e.attempt() == 1 ? language.apply(e.why()) : language.apply(e.why()) + " #" + e.attempt());
+            case Event.StepActing e ->
+                said(
+                        step,
+                        StepStatus.ACTING,
+                        e.attempt() == 1 ? language.apply(e.why()) : language.apply(e.why()) + " #" + e.attempt());
             case Event.StepSatisfied e -> said(step, StepStatus.SATISFIED, language.apply(e.evidence()));
             case Event.StepDone e -> said(step, StepStatus.DONE, language.apply(e.evidence()));
             case Event.StepFailed e -> said(step, StepStatus.FAILED, failure(e));
@@ -45,11 +54,19 @@ final class EntryWords {
             case Event.StepProbing e -> Optional.empty();
             case Event.StepProgress e -> Optional.empty();
             case Event.StepVerifying e -> Optional.empty();
-            case Event.RunStarted e -> Optional.of(words.texts().get("run.log.started", Map.of("count", Integer.toString(e.steps().size()))));
-            case Event.CancelRequested e -> Optional.of(words.texts().get("run.phase." + (e.cancel() == Event.Cancel.NOW ? "stopping" : "finishing")));
-            case Event.RunProblem e -> Optional.of(ProblemText.of(e.problem(), words.texts()).found());
-            case Event.RunEnded e -> Optional.of(words.texts().get("run.phase." + e.outcome().name().toLowerCase(java.util.Locale.ROOT))
-                    + " " + PlanWords.watch(e.took()));
+            case Event.RunStarted e ->
+                Optional.of(words.texts()
+                        .get(
+                                "run.log.started",
+                                Map.of("count", Integer.toString(e.steps().size()))));
+            case Event.CancelRequested e ->
+                Optional.of(
+                        words.texts().get("run.phase." + (e.cancel() == Event.Cancel.NOW ? "stopping" : "finishing")));
+            case Event.RunProblem e ->
+                Optional.of(ProblemText.of(e.problem(), words.texts()).found());
+            case Event.RunEnded e ->
+                Optional.of(words.texts().get("run.phase." + e.outcome().name().toLowerCase(java.util.Locale.ROOT))
+                        + " " + PlanWords.watch(e.took()));
         };
     }
 
@@ -60,6 +77,7 @@ final class EntryWords {
 
     private Optional<String> said(String step, StepStatus status, String fact) {
         String stands = (words.brief(status) + " " + step).strip();
-        return Optional.of(fact.isBlank() ? stands : words.texts().get("run.log.step", Map.of("status", stands, "fact", fact)));
+        return Optional.of(
+                fact.isBlank() ? stands : words.texts().get("run.log.step", Map.of("status", stands, "fact", fact)));
     }
 }

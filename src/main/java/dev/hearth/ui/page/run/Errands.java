@@ -19,7 +19,10 @@ final class Errands {
     /** Where the way leads from here; nowhere while something goes on, and after a build that has not ended well. */
     static String primary(Errand errand, Phase phase, Texts texts) {
         if (phase == Phase.READY) {
-            return texts.get(errand == Errand.BUILD ? "run.show-proof" : errand == Errand.UNINSTALL ? "run.to-start" : "run.to-cluster");
+            return texts.get(
+                    errand == Errand.BUILD
+                            ? "run.show-proof"
+                            : errand == Errand.UNINSTALL ? "run.to-start" : "run.to-cluster");
         }
         return phase.stopped() && errand != Errand.BUILD ? texts.get("run.to-cluster") : PageLogic.HIDDEN;
     }

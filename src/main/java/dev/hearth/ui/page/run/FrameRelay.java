@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import javafx.animation.AnimationTimer;
 
-/** Hands over once a frame, and costs nothing while there is nothing (platform notes 5: a call for each line blocks the window). */
+/**
+ * Hands over once a frame, and costs nothing while there is nothing (platform notes 5: a call for each line blocks the
+ * window).
+ */
 public final class FrameRelay implements Relay {
     /** A frame takes no more than this many, so that a flood leaves time to draw. */
     private static final int FRAME = 5_000;

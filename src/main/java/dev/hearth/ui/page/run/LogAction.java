@@ -27,7 +27,10 @@ final class LogAction {
     }
 
     LogRow row() {
-        return new LogRow(new LogLine(lines.getFirst().at(), newest.step(), newest.component(), newest.level(), newest.text()), this, lines.size());
+        return new LogRow(
+                new LogLine(lines.getFirst().at(), newest.step(), newest.component(), newest.level(), newest.text()),
+                this,
+                lines.size());
     }
 
     boolean open() {
@@ -44,7 +47,9 @@ final class LogAction {
 
     /** Rows for the lines that have none yet. */
     List<LogRow> fresh() {
-        List<LogRow> rows = lines.subList(shown, lines.size()).stream().map(line -> new LogRow(line, this, 0)).toList();
+        List<LogRow> rows = lines.subList(shown, lines.size()).stream()
+                .map(line -> new LogRow(line, this, 0))
+                .toList();
         shown = lines.size();
         return rows;
     }

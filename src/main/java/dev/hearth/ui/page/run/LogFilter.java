@@ -22,6 +22,8 @@ record LogFilter(String place, String component, Level least, String step, Strin
                 && (component.isEmpty() || line.component().equals(component))
                 && line.level().compareTo(least) >= 0
                 && (step.isEmpty() || line.step().equals(step))
-                && (wanted.isEmpty() || line.text().toLowerCase(Locale.ROOT).contains(wanted) || line.step().contains(wanted));
+                && (wanted.isEmpty()
+                        || line.text().toLowerCase(Locale.ROOT).contains(wanted)
+                        || line.step().contains(wanted));
     }
 }

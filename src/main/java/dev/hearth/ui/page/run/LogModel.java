@@ -14,7 +14,9 @@ import java.util.function.Predicate;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/** The last 100,000 lines, and rows for those of them that the filter lets through. Used on the window's thread alone. */
+/**
+ * The last 100,000 lines, and rows for those of them that the filter lets through. Used on the window's thread alone.
+ */
 final class LogModel {
     static final int CAPACITY = 100_000;
     /** So many are dropped at once, because dropping one by one would move all the others each time. */
@@ -24,6 +26,7 @@ final class LogModel {
     private final ObservableList<LogRow> visible = FXCollections.observableArrayList();
     /** By step, those of the run that goes on. */
     private final Map<String, LogAction> actions = new HashMap<>();
+
     private Predicate<LogLine> filter = line -> true;
     private boolean gathers;
 
@@ -55,11 +58,15 @@ final class LogModel {
 
     /** Without the lines that were dropped; what was unfolded stays so. */
     private void regather() {
-        List<String> open = actions.entrySet().stream().filter(entry -> entry.getValue().open()).map(Map.Entry::getKey).toList();
+        List<String> open = actions.entrySet().stream()
+                .filter(entry -> entry.getValue().open())
+                .map(Map.Entry::getKey)
+                .toList();
         visible.clear();
         actions.clear();
         show(all);
-        open.forEach(step -> Optional.ofNullable(actions.get(step)).map(LogAction::row).ifPresent(this::turn));
+        open.forEach(step ->
+                Optional.ofNullable(actions.get(step)).map(LogAction::row).ifPresent(this::turn));
     }
 
     /** @param gather whether there is a row for each action, which holds its lines; else one for each line */
@@ -128,7 +135,10 @@ final class LogModel {
         return -1;
     }
 
-    /** The row after its last; empty when it is not unfolded any more. Gathered anew, it is another one of the same step. */
+    /**
+     * The row after its last; empty when it is not unfolded any more. Gathered anew, it is another one of the same
+     * step.
+     */
     Optional<Integer> end(LogAction action) {
         LogAction now = find(action) < 0 ? actions.get(action.row().step()) : action;
         return Optional.ofNullable(now).filter(LogAction::open).map(some -> find(some) + 1 + some.shown());

@@ -49,7 +49,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The log: filtered, copied, and followed as long as its end is in sight. */
 final class LogPane extends Column {
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private static final PseudoClass INNER = PseudoClass.getPseudoClass("inner");
     private static final Set<KeyCode> UPWARDS = Set.of(KeyCode.HOME, KeyCode.UP, KeyCode.PAGE_UP);
@@ -72,6 +73,7 @@ final class LogPane extends Column {
     private boolean follows = true;
     /** What is at work and was unfolded while the end was followed: its own end is followed then. */
     private Optional<LogAction> watched = Optional.empty();
+
     private boolean asked;
 
     LogPane(RunViewModel model) {
@@ -91,8 +93,10 @@ final class LogPane extends Column {
 
         ChangeWords places = new ChangeWords(texts);
         place = box("place", texts, id -> id.isEmpty() ? texts.get("run.log.all") : places.place(id));
-        component = box("component", texts, id -> texts.get(id.isEmpty() ? "run.log.component.all" : "component." + id));
-        level = box("level", texts, each -> texts.get("run.log.level." + each.name().toLowerCase(Locale.ROOT)));
+        component =
+                box("component", texts, id -> texts.get(id.isEmpty() ? "run.log.component.all" : "component." + id));
+        level = box(
+                "level", texts, each -> texts.get("run.log.level." + each.name().toLowerCase(Locale.ROOT)));
         level.getItems().setAll(Detail.values());
         level.getSelectionModel().selectFirst();
         step.setId("run-log-step");
@@ -147,11 +151,12 @@ final class LogPane extends Column {
                 UiThread.later(() -> look(false));
             }
         });
-        list.skinProperty().subscribe(() -> list.lookupAll(".scroll-bar").forEach(bar -> {
-            if (bar instanceof ScrollBar scroll && scroll.getOrientation() == Orientation.VERTICAL) {
-                scroll.setOnMouseReleased(release -> look(false));
-            }
-        }));
+        list.skinProperty()
+                .subscribe(() -> list.lookupAll(".scroll-bar").forEach(bar -> {
+                    if (bar instanceof ScrollBar scroll && scroll.getOrientation() == Orientation.VERTICAL) {
+                        scroll.setOnMouseReleased(release -> look(false));
+                    }
+                }));
         list.setOnKeyReleased(key -> {
             if (key.getCode().isNavigationKey()) {
                 look(UPWARDS.contains(key.getCode()));
@@ -168,32 +173,51 @@ final class LogPane extends Column {
     }
 
     /**
-     * Only what the user does decides whether the end is followed; what arrives does not: until the list has gone to a new
-     * line, it is not the user who is away from the end.
+     * Only what the user does decides whether the end is followed; what arrives does not: until the list has gone to a
+     * new line, it is not the user who is away from the end.
      *
      * @param up whether the user wants to see older lines
      */
     private void look(boolean up) {
         list.layout();
-        Optional<ScrollBar> bar = list.lookupAll(".scroll-bar").stream().filter(ScrollBar.class::isInstance).map(ScrollBar.class::cast)
-                .filter(each -> each.getOrientation() == Orientation.VERTICAL && each.isVisible()).findFirst();
+        Optional<ScrollBar> bar = list.lookupAll(".scroll-bar").stream()
+                .filter(ScrollBar.class::isInstance)
+                .map(ScrollBar.class::cast)
+                .filter(each -> each.getOrientation() == Orientation.VERTICAL && each.isVisible())
+                .findFirst();
         if (up || !asked) {
             watched = Optional.empty();
-            follows = bar.map(each -> !up && (each.getMax() - each.getValue()) * list.getItems().size() < 1).orElse(true);
+            follows = bar.map(each -> !up
+                            && (each.getMax() - each.getValue())
+                                            * list.getItems().size()
+                                    < 1)
+                    .orElse(true);
         }
     }
 
     /** @param graph whose lanes can be chosen */
     void show(GraphModel graph) {
-        place.getItems().setAll(Stream.concat(Stream.of(""), graph.lanes().stream().flatMap(lane -> lane.equals(GraphModel.CLUSTER)
-                ? Stream.of(lane, "desktop") : Stream.of(lane))).toList());
+        place.getItems()
+                .setAll(Stream.concat(
+                                Stream.of(""),
+                                graph.lanes().stream()
+                                        .flatMap(lane -> lane.equals(GraphModel.CLUSTER)
+                                                ? Stream.of(lane, "desktop")
+                                                : Stream.of(lane)))
+                        .toList());
         place.getSelectionModel().selectFirst();
-        component.getItems().setAll(Stream.concat(Stream.of(""), graph.groups().stream().map(Group::component).distinct()).toList());
+        component
+                .getItems()
+                .setAll(Stream.concat(
+                                Stream.of(""),
+                                graph.groups().stream().map(Group::component).distinct())
+                        .toList());
         component.getSelectionModel().selectFirst();
     }
 
     private static <T> ComboBox<T> box(String id, Texts texts, Function<T, String> words) {
-        ComboBox<T> box = new Dropdown<>("run-log-" + id, texts.get("run.log." + id), texts.get("help.run-log-filter"), words);
+        ComboBox<T> box =
+                new Dropdown<>("run-log-" + id, texts.get("run.log." + id), texts.get("help.run-log-filter"), words);
         box.setMinWidth(60);
         box.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(box, Priority.ALWAYS);
@@ -203,11 +227,22 @@ final class LogPane extends Column {
 
     private void filter() {
         String id = step.isSelected() && model.selectedProperty().get() >= 0
-                ? model.steps().map(plan -> plan.info(model.selectedProperty().get()).id().value()).orElse("") : "";
+                ? model.steps()
+                        .map(plan ->
+                                plan.info(model.selectedProperty().get()).id().value())
+                        .orElse("")
+                : "";
         Detail detail = Objects.requireNonNullElse(level.getValue(), Detail.ACTIONS);
         // Who searches wants the lines themselves.
-        model.log().filter(new LogFilter(Objects.requireNonNullElse(place.getValue(), ""), Objects.requireNonNullElse(component.getValue(), ""),
-                detail == Detail.PROBLEMS ? Level.PROBLEM : Level.OUTPUT, id, search.getText()), detail == Detail.ACTIONS && search.getText().isBlank());
+        model.log()
+                .filter(
+                        new LogFilter(
+                                Objects.requireNonNullElse(place.getValue(), ""),
+                                Objects.requireNonNullElse(component.getValue(), ""),
+                                detail == Detail.PROBLEMS ? Level.PROBLEM : Level.OUTPUT,
+                                id,
+                                search.getText()),
+                        detail == Detail.ACTIONS && search.getText().isBlank());
         toEnd();
     }
 
@@ -230,7 +265,9 @@ final class LogPane extends Column {
         if (follows) {
             list.layout();
             int rows = (int) (list.getHeight() / list.getFixedCellSize());
-            list.scrollTo(watched.flatMap(model.log()::end).map(end -> Math.max(0, end - rows + 1)).orElse(list.getItems().size()));
+            list.scrollTo(watched.flatMap(model.log()::end)
+                    .map(end -> Math.max(0, end - rows + 1))
+                    .orElse(list.getItems().size()));
         }
     }
 
@@ -242,13 +279,15 @@ final class LogPane extends Column {
     private void copy(int few) {
         List<LogRow> chosen = list.getSelectionModel().getSelectedItems();
         ClipboardContent content = new ClipboardContent();
-        content.putString((chosen.size() > few ? chosen : list.getItems()).stream().map(LogPane::text).collect(Collectors.joining("\n")));
+        content.putString((chosen.size() > few ? chosen : list.getItems())
+                .stream().map(LogPane::text).collect(Collectors.joining("\n")));
         Clipboard.getSystemClipboard().setContent(content);
     }
 
     /** What happened to a step names it already. */
     private static String text(LogRow row) {
-        return TIME.format(row.line().at()) + " " + (row.line().level() != Level.OUTPUT || row.inner() ? "" : row.step() + "  ") + row.text();
+        return TIME.format(row.line().at()) + " "
+                + (row.line().level() != Level.OUTPUT || row.inner() ? "" : row.step() + "  ") + row.text();
     }
 
     /** The selected action, by the keyboard. */
@@ -268,7 +307,11 @@ final class LogPane extends Column {
     }
 
     private boolean atWork(String step) {
-        return !step.isEmpty() && model.steps().flatMap(plan -> plan.ordinal(StepId.of(step))).filter(ordinal -> model.status(ordinal).running()).isPresent();
+        return !step.isEmpty()
+                && model.steps()
+                        .flatMap(plan -> plan.ordinal(StepId.of(step)))
+                        .filter(ordinal -> model.status(ordinal).running())
+                        .isPresent();
     }
 
     private final class Line extends ListCell<LogRow> {
@@ -302,7 +345,8 @@ final class LogPane extends Column {
             fold.setVisible(folds);
             setGraphic(shown != null && gathered() ? fold : null);
             pseudoClassStateChanged(INNER, shown != null && shown.inner());
-            setAccessibleText(folds ? text + ", " + model.words().texts().get(open ? "graph.fold" : "graph.unfold") : text);
+            setAccessibleText(
+                    folds ? text + ", " + model.words().texts().get(open ? "graph.fold" : "graph.unfold") : text);
         }
     }
 

@@ -36,20 +36,31 @@ record News(RunState after, Set<Integer> touched, List<LogLine> lines, boolean e
                 }
             }
         }
-        return new News(after, touched, lines, batch.stream()
-                .anyMatch(heard -> heard instanceof Heard.Happened happened && happened.entry().event() instanceof Event.RunEnded));
+        return new News(
+                after,
+                touched,
+                lines,
+                batch.stream()
+                        .anyMatch(heard -> heard instanceof Heard.Happened happened
+                                && happened.entry().event() instanceof Event.RunEnded));
     }
 
     private static List<Integer> touched(Entry entry, Plan plan) {
         return switch (entry.event()) {
             case Event.OfStep of -> plan.ordinal(of.step()).stream().toList();
-            case Event.RunStarted started -> IntStream.range(0, plan.size()).boxed().toList();
+            case Event.RunStarted started ->
+                IntStream.range(0, plan.size()).boxed().toList();
             default -> List.of();
         };
     }
 
     /** The steps that look different now. */
     List<Integer> changed(RunState before) {
-        return touched.stream().filter(step -> after.status(step) != before.status(step) || !after.step(step).hindrance().equals(before.step(step).hindrance())).toList();
+        return touched.stream()
+                .filter(step -> after.status(step) != before.status(step)
+                        || !after.step(step)
+                                .hindrance()
+                                .equals(before.step(step).hindrance()))
+                .toList();
     }
 }

@@ -19,11 +19,15 @@ enum Phase {
     CANCELLED;
 
     static Phase of(RunState state) {
-        return state.outcome().map(outcome -> switch (outcome) {
-            case READY -> Phase.READY;
-            case FAILED -> Phase.FAILED;
-            case CANCELLED -> Phase.CANCELLED;
-        }).orElseGet(() -> state.cancel().map(cancel -> cancel == Event.Cancel.NOW ? STOPPING : FINISHING).orElse(RUNNING));
+        return state.outcome()
+                .map(outcome -> switch (outcome) {
+                    case READY -> Phase.READY;
+                    case FAILED -> Phase.FAILED;
+                    case CANCELLED -> Phase.CANCELLED;
+                })
+                .orElseGet(() -> state.cancel()
+                        .map(cancel -> cancel == Event.Cancel.NOW ? STOPPING : FINISHING)
+                        .orElse(RUNNING));
     }
 
     /** The one after news of the run. News that were under way when somebody asked to stop do not take that back. */

@@ -23,10 +23,21 @@ final class ReportDialog {
         Texts texts = reporting.texts();
         CopyArea area = new CopyArea("report-text", report.name(), texts);
         area.show(report.text(), ROWS);
-        Button save = Buttons.says(Buttons.of("report-save", Icon.SAVE, texts.get("run.report.save"), reporting::save, Styles.ACCENT), texts.get("help.report-save"));
-        HBox buttons = new HBox(8, Words.gap(), Buttons.of("report-cancel", Icon.CANCELLED, texts.get("run.report.cancel"), reporting::cancel), save);
+        Button save = Buttons.says(
+                Buttons.of("report-save", Icon.SAVE, texts.get("run.report.save"), reporting::save, Styles.ACCENT),
+                texts.get("help.report-save"));
+        HBox buttons = new HBox(
+                8,
+                Words.gap(),
+                Buttons.of("report-cancel", Icon.CANCELLED, texts.get("run.report.cancel"), reporting::cancel),
+                save);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        Card card = new Card(Icon.FILE, texts.get("run.report.title"), Words.of(texts.get("run.report.explain"), "h-muted"), area, buttons);
+        Card card = new Card(
+                Icon.FILE,
+                texts.get("run.report.title"),
+                Words.of(texts.get("run.report.explain"), "h-muted"),
+                area,
+                buttons);
         return new Dialog("report-dialog", card, save, reporting::cancel);
     }
 }

@@ -15,7 +15,10 @@ import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
-/** The report of a run, read before it is saved: what is shown is what the file will hold, word for word. On the window's thread. */
+/**
+ * The report of a run, read before it is saved: what is shown is what the file will hold, word for word. On the
+ * window's thread.
+ */
 public final class Reporting {
     private final RunViewModel model;
     private final Desktop desktop;
@@ -46,13 +49,15 @@ public final class Reporting {
 
     /** Saves what was read, when the user says where. */
     void save() {
-        review.get().ifPresent(report -> desktop.save(texts().get("run.report.title"), report.name()).ifPresent(file -> {
-            cancel();
-            background.execute(() -> {
-                String said = written(report, file);
-                ui.execute(() -> model.noticeProperty().set(said));
-            });
-        }));
+        review.get()
+                .ifPresent(report -> desktop.save(texts().get("run.report.title"), report.name())
+                        .ifPresent(file -> {
+                            cancel();
+                            background.execute(() -> {
+                                String said = written(report, file);
+                                ui.execute(() -> model.noticeProperty().set(said));
+                            });
+                        }));
     }
 
     private String written(RunReport report, Path file) {
@@ -60,7 +65,9 @@ public final class Reporting {
             AtomicFile.replace(file, report.text().getBytes(StandardCharsets.UTF_8));
             return texts().get("run.report.saved", Map.of("path", file.toString()));
         } catch (IOException e) {
-            return texts().get("run.report.failed", Map.of("detail", Objects.requireNonNullElse(e.getMessage(), e.toString())));
+            return texts().get(
+                            "run.report.failed",
+                            Map.of("detail", Objects.requireNonNullElse(e.getMessage(), e.toString())));
         }
     }
 

@@ -45,7 +45,9 @@ final class RunHeader extends Column {
         elapsed.setMinWidth(Region.USE_PREF_SIZE);
         elapsed.setAccessibleText(text("elapsed"));
 
-        stop = row(helped(button("finish", Icon.FINISH, () -> model.stop(Event.Cancel.FINISH_STEPS))), helped(button("stop", Icon.STOP, () -> asks(true))));
+        stop = row(
+                helped(button("finish", Icon.FINISH, () -> model.stop(Event.Cancel.FINISH_STEPS))),
+                helped(button("stop", Icon.STOP, () -> asks(true))));
         question.setId("run-stop-question");
         Button sure = button("stop-sure", Icon.STOP, () -> model.stop(Event.Cancel.NOW));
         sure.getStyleClass().add("danger");
@@ -56,7 +58,8 @@ final class RunHeader extends Column {
         });
         Button retry = helped(button("retry", Icon.RETRY, again));
         retry.getStyleClass().add("accent");
-        this.again = row(helped(button("report", Icon.SAVE, saveReport)), takeOver.button("run-take-over", again), retry);
+        this.again =
+                row(helped(button("report", Icon.SAVE, saveReport)), takeOver.button("run-take-over", again), retry);
 
         HBox top = new HBox(headline, elapsed, stop, ask, this.again);
         top.setSpacing(16);
@@ -76,7 +79,10 @@ final class RunHeader extends Column {
         model.detailProperty().subscribe(this::offer);
     }
 
-    /** Words that change every second: the lines that they once needed stay until they rest, so that nothing below them jumps. */
+    /**
+     * Words that change every second: the lines that they once needed stay until they rest, so that nothing below them
+     * jumps.
+     */
     private static final class SteadyLines extends Label {
         private final BooleanSupplier changing;
         private double most;
@@ -129,7 +135,8 @@ final class RunHeader extends Column {
     }
 
     private void asks(boolean yes) {
-        question.setText(yes ? model.words().texts().get("run.stop." + model.errand().id()) : "");
+        question.setText(
+                yes ? model.words().texts().get("run.stop." + model.errand().id()) : "");
         shown(ask, yes);
         shown(question, yes);
         shown(now, !yes);

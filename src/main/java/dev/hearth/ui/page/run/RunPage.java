@@ -3,12 +3,11 @@ package dev.hearth.ui.page.run;
 
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.ui.Workbench.Prepared;
-import dev.hearth.ui.component.Buttons;
 import dev.hearth.ui.component.Column;
 import dev.hearth.ui.component.Overlay;
 import dev.hearth.ui.component.SteadySplit;
-import dev.hearth.ui.fx.SteadySign;
 import dev.hearth.ui.fx.Piecemeal;
+import dev.hearth.ui.fx.SteadySign;
 import dev.hearth.ui.fx.Ticker;
 import dev.hearth.ui.graph.GraphModel;
 import dev.hearth.ui.graph.GraphView;
@@ -67,7 +66,8 @@ public final class RunPage implements Page {
             }
             focusFirst();
         };
-        ObservableValue<Causes.Search> search = SteadySign.of(causes.searchProperty(), Causes.Search::looking, Causes.Search.NONE);
+        ObservableValue<Causes.Search> search =
+                SteadySign.of(causes.searchProperty(), Causes.Search::looking, Causes.Search.NONE);
         Runnable report = () -> reporting.review(causes::of);
         log = new LogPane(model);
         closing = new ClosingQuestion(model);
@@ -76,17 +76,28 @@ public final class RunPage implements Page {
         Label none = new Label(model.words().texts().get("run.none"));
         none.getStyleClass().add("h-muted");
         graphPlace.getChildren().add(none);
-        SteadySplit below = new SteadySplit(Orientation.HORIZONTAL, LOOKING, card(listPlace),
-                card(new DetailPane(model.detailProperty(), model.words(),
-                        () -> List.of(new FailureRemedies(model, causes, search, takeOver, keys, retry, report)))), card(log));
+        SteadySplit below = new SteadySplit(
+                Orientation.HORIZONTAL,
+                LOOKING,
+                card(listPlace),
+                card(new DetailPane(
+                        model.detailProperty(),
+                        model.words(),
+                        () -> List.of(new FailureRemedies(model, causes, search, takeOver, keys, retry, report)))),
+                card(log));
         SteadySplit all = new SteadySplit(Orientation.VERTICAL, new double[] {WHOLE}, card(graphPlace), below);
         VBox.setVgrow(all, Priority.ALWAYS);
-        model.detailProperty().map(detail -> detail.flatMap(StepDetail::problem).isPresent()).subscribe(failed -> {
-            below.share(failed ? READING : LOOKING);
-            all.share(failed && root.getHeight() < LOW ? 0.42 : WHOLE);
-        });
+        model.detailProperty()
+                .map(detail -> detail.flatMap(StepDetail::problem).isPresent())
+                .subscribe(failed -> {
+                    below.share(failed ? READING : LOOKING);
+                    all.share(failed && root.getHeight() < LOW ? 0.42 : WHOLE);
+                });
         root.getChildren().addAll(new RunHeader(model, retry, takeOver, report), all);
-        reporting.reviewProperty().subscribe(read -> read.ifPresentOrElse(some -> view.show(ReportDialog.of(some, reporting)), view::hide));
+        reporting
+                .reviewProperty()
+                .subscribe(
+                        read -> read.ifPresentOrElse(some -> view.show(ReportDialog.of(some, reporting)), view::hide));
         HostKeyDialog.in(view, keys.questionProperty(), model.words().texts());
         seconds = new Ticker(Duration.ofSeconds(1), model::tick);
         model.planProperty().subscribe(plan -> plan.map(Prepared::plan).ifPresent(this::show));
@@ -160,8 +171,8 @@ public final class RunPage implements Page {
     }
 
     /**
-     * Whether the window may close now. In a run it may not: the user is asked, and {@code close} is called later when that is
-     * the answer.
+     * Whether the window may close now. In a run it may not: the user is asked, and {@code close} is called later when
+     * that is the answer.
      */
     public boolean mayClose(@Nullable Window owner, Runnable close) {
         if (!model.atWork()) {

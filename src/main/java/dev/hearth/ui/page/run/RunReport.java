@@ -18,8 +18,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A run as a text file for whoever is asked for help: every step with its status and evidence, problems and what seems to be behind them, the end of
- * the log. It holds ids and facts alone; evidence and log come redacted, and {@link #masked} takes out what nobody thought of.
+ * A run as a text file for whoever is asked for help: every step with its status and evidence, problems and what seems
+ * to be behind them, the end of the log. It holds ids and facts alone; evidence and log come redacted, and
+ * {@link #masked} takes out what nobody thought of.
  *
  * @param name of the file that is proposed
  */
@@ -32,25 +33,49 @@ record RunReport(String name, String text) {
         List<Preflight.Finding> behind(int step);
     }
 
-    static RunReport of(Prepared prepared, RunState state, Set<String> accepted, Suspected causes, List<LogLine> log, Instant now) {
+    static RunReport of(
+            Prepared prepared, RunState state, Set<String> accepted, Suspected causes, List<LogLine> log, Instant now) {
         Plan plan = state.plan();
         StringBuilder report = new StringBuilder();
-        report.append("hearth run report\ncluster: ").append(prepared.spec().name())
-                .append("\nwritten: ").append(now)
-                .append("\nversion: ").append(HearthRelease.version())
-                .append("\nstarted: ").append(state.startedAt().map(Instant::toString).orElse("-"))
-                .append("\noutcome: ").append(state.outcome().map(Enum::name).orElse("RUNNING"))
-                .append("\nplan: ").append(plan.fingerprint()).append(", ").append(plan.size()).append(" steps\n");
-        state.problem().ifPresent(problem -> report.append("problem: ").append(problem.code().id()).append(' ').append(problem.args()).append('\n'));
+        report.append("hearth run report\ncluster: ")
+                .append(prepared.spec().name())
+                .append("\nwritten: ")
+                .append(now)
+                .append("\nversion: ")
+                .append(HearthRelease.version())
+                .append("\nstarted: ")
+                .append(state.startedAt().map(Instant::toString).orElse("-"))
+                .append("\noutcome: ")
+                .append(state.outcome().map(Enum::name).orElse("RUNNING"))
+                .append("\nplan: ")
+                .append(plan.fingerprint())
+                .append(", ")
+                .append(plan.size())
+                .append(" steps\n");
+        state.problem()
+                .ifPresent(problem -> report.append("problem: ")
+                        .append(problem.code().id())
+                        .append(' ')
+                        .append(problem.args())
+                        .append('\n'));
         report.append("\nsteps\n");
         for (int i = 0; i < plan.size(); i++) {
-            report.append(step(plan.info(i).id().value(), state.step(i), state.status(i) == StepStatus.FAILED ? causes.behind(i) : List.of()));
+            report.append(step(
+                    plan.info(i).id().value(),
+                    state.step(i),
+                    state.status(i) == StepStatus.FAILED ? causes.behind(i) : List.of()));
         }
         report.append("\naccepted findings\n");
-        (accepted.isEmpty() ? List.of("-") : accepted).forEach(finding -> report.append("  ").append(finding).append('\n'));
+        (accepted.isEmpty() ? List.of("-") : accepted)
+                .forEach(finding -> report.append("  ").append(finding).append('\n'));
         report.append("\nlog\n");
         for (LogLine line : log.subList(Math.max(0, log.size() - LINES), log.size())) {
-            report.append(line.at()).append(' ').append(line.step()).append(' ').append(line.original()).append('\n');
+            report.append(line.at())
+                    .append(' ')
+                    .append(line.step())
+                    .append(' ')
+                    .append(line.original())
+                    .append('\n');
         }
         return new RunReport("hearth-" + prepared.spec().name() + "-report.txt", report.toString());
     }
@@ -63,9 +88,17 @@ record RunReport(String name, String text) {
         StringBuilder text = new StringBuilder("%-10s %s%n".formatted(state.status(), id));
         line(text, "evidence", state.evidence());
         line(text, "why", state.work().why());
-        line(text, "polled", state.poll().looks() == 0 ? "" : state.poll().polled() + " -> " + state.poll().answer());
+        line(
+                text,
+                "polled",
+                state.poll().looks() == 0
+                        ? ""
+                        : state.poll().polled() + " -> " + state.poll().answer());
         state.problem().ifPresent(problem -> problem(text, "problem", problem));
-        causes.stream().map(Preflight.Finding::problem).filter(Objects::nonNull).forEach(cause -> problem(text, "likely cause", cause));
+        causes.stream()
+                .map(Preflight.Finding::problem)
+                .filter(Objects::nonNull)
+                .forEach(cause -> problem(text, "likely cause", cause));
         state.skippedBy().ifPresent(by -> line(text, "blocked by", by.value()));
         return text.toString();
     }

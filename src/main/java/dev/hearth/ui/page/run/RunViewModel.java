@@ -14,7 +14,6 @@ import dev.hearth.text.Texts;
 import dev.hearth.ui.Errand;
 import dev.hearth.ui.Workbench;
 import dev.hearth.ui.Workbench.Prepared;
-import dev.hearth.ui.Workbench.Running;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.graph.PlanWords;
 import dev.hearth.ui.steps.StepDetail;
@@ -45,8 +44,8 @@ import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run as the page shows it: a fold over the same entries as the journal's. Graph, list, detail and log are views of it and
- * share its selection. Used on the window's thread alone; the relay brings entries there.
+ * A run as the page shows it: a fold over the same entries as the journal's. Graph, list, detail and log are views of
+ * it and share its selection. Used on the window's thread alone; the relay brings entries there.
  */
 public final class RunViewModel implements PageLogic {
     private final Workbench bench;
@@ -101,7 +100,10 @@ public final class RunViewModel implements PageLogic {
     /** Starts what Review prepared, once. */
     @Override
     public void entered() {
-        draft.preparedProperty().get().filter(prepared -> !phase.get().running() && !ran(prepared)).ifPresent(this::begin);
+        draft.preparedProperty()
+                .get()
+                .filter(prepared -> !phase.get().running() && !ran(prepared))
+                .ifPresent(this::begin);
     }
 
     @Override
@@ -109,7 +111,10 @@ public final class RunViewModel implements PageLogic {
         visits++;
     }
 
-    /** Whether the user has stayed on the page from now on: what takes a while begins nothing behind somebody who has left. */
+    /**
+     * Whether the user has stayed on the page from now on: what takes a while begins nothing behind somebody who has
+     * left.
+     */
     BooleanSupplier stay() {
         int now = visits;
         return () -> now == visits;
@@ -151,7 +156,9 @@ public final class RunViewModel implements PageLogic {
         return plan.get().map(Prepared::errand).orElse(Errand.BUILD);
     }
 
-    /** Shows what will perhaps be run, so that its picture is there when it begins; what an earlier run came to stays. */
+    /**
+     * Shows what will perhaps be run, so that its picture is there when it begins; what an earlier run came to stays.
+     */
     public void foresee(Prepared prepared) {
         if (phase.get() == Phase.IDLE) {
             show(prepared);
@@ -187,7 +194,10 @@ public final class RunViewModel implements PageLogic {
                 }
             });
             draft.stillHolds(prepared);
-            running = bench.start(prepared, prepared.errand().mode(), entry -> inbox.accept(new Heard.Happened(entry)),
+            running = bench.start(
+                    prepared,
+                    prepared.errand().mode(),
+                    entry -> inbox.accept(new Heard.Happened(entry)),
                     line -> inbox.accept(new Heard.Said(line.as(words.said(line.text())))));
         } catch (ProblemException e) {
             phase.set(Phase.FAILED);
@@ -209,12 +219,15 @@ public final class RunViewModel implements PageLogic {
         RunState after = news.after();
         state = after;
         log.add(news.lines());
-        news.changed(before).forEach(ordinal -> listeners.forEach(listener -> listener.changed(ordinal, after.status(ordinal))));
+        news.changed(before)
+                .forEach(ordinal -> listeners.forEach(listener -> listener.changed(ordinal, after.status(ordinal))));
         follow(before, after, news.touched());
         phase.set(phase.get().then(after));
         tick();
         if (news.ended()) {
-            plan.get().filter(Prepared::builds).ifPresent(any -> draft.ranProperty().set(Optional.ofNullable(state)));
+            plan.get()
+                    .filter(Prepared::builds)
+                    .ifPresent(any -> draft.ranProperty().set(Optional.ofNullable(state)));
             plan.get().ifPresent(ran -> over.accept(ran, phase.get() == Phase.READY));
             List.copyOf(atEnd).forEach(Runnable::run);
             atEnd.clear();
@@ -223,12 +236,17 @@ public final class RunViewModel implements PageLogic {
 
     /** The first failure is always shown; else the newest work, until the user chooses a step. */
     private void follow(RunState before, RunState after, Set<Integer> touched) {
-        OptionalInt failed = before.count(StepStatus.FAILED) > 0 ? OptionalInt.empty()
-                : touched.stream().mapToInt(ordinal -> ordinal).filter(ordinal -> after.status(ordinal) == StepStatus.FAILED).findFirst();
+        OptionalInt failed = before.count(StepStatus.FAILED) > 0
+                ? OptionalInt.empty()
+                : touched.stream()
+                        .mapToInt(ordinal -> ordinal)
+                        .filter(ordinal -> after.status(ordinal) == StepStatus.FAILED)
+                        .findFirst();
         if (failed.isPresent()) {
             follows = false;
             selected.set(failed.getAsInt());
-        } else if (follows && (selected.get() < 0 || !after.status(selected.get()).running())) {
+        } else if (follows
+                && (selected.get() < 0 || !after.status(selected.get()).running())) {
             int[] atWork = after.running();
             if (atWork.length > 0) {
                 selected.set(atWork[atWork.length - 1]);
@@ -248,7 +266,10 @@ public final class RunViewModel implements PageLogic {
         elapsed.set(PlanWords.watch(run.lasted(instant)));
         progress.set(Math.max(progress.get(), run.progress()));
         StepDetails details = new StepDetails(run.plan(), words, alive);
-        detail.set(selected.get() < 0 ? Optional.empty() : Optional.of(details.of(run.step(selected.get()), selected.get(), instant, this::evidence)));
+        detail.set(
+                selected.get() < 0
+                        ? Optional.empty()
+                        : Optional.of(details.of(run.step(selected.get()), selected.get(), instant, this::evidence)));
         now.set(phase.get().running() ? details.now(run, instant) : details.end(run));
         headline.set(Errands.headline(errand(), phase.get(), words.texts()));
         primary.set(Errands.primary(errand(), phase.get(), words.texts()));
@@ -290,7 +311,10 @@ public final class RunViewModel implements PageLogic {
         }
     }
 
-    /** Why the cluster could not be taken over. When the Hearth that seemed silent is alive, that is why the run has failed. */
+    /**
+     * Why the cluster could not be taken over. When the Hearth that seemed silent is alive, that is why the run has
+     * failed.
+     */
     void refused(Problem problem) {
         alive = Optional.of(problem).filter(some -> some.code() == ProblemCode.CLUSTER_BUSY);
         say(problem);
@@ -304,8 +328,15 @@ public final class RunViewModel implements PageLogic {
 
     /** What was heard of the run so far, without secrets; empty before there is one. */
     Optional<RunReport> report(RunReport.Suspected causes) {
-        return plan.get().map(prepared -> RunReport.of(prepared, Objects.requireNonNull(state), draft.get().accepted(), causes, log.all(),
-                clock.instant()).masked(bench.secrets()));
+        return plan.get()
+                .map(prepared -> RunReport.of(
+                                prepared,
+                                Objects.requireNonNull(state),
+                                draft.get().accepted(),
+                                causes,
+                                log.all(),
+                                clock.instant())
+                        .masked(bench.secrets()));
     }
 
     /** Stops and calls back when the run has ended; at once when there is none. */
@@ -333,7 +364,10 @@ public final class RunViewModel implements PageLogic {
 
     /** Title of what seems to hinder the step's wait; empty when nothing does. */
     String cause(int ordinal) {
-        return Optional.ofNullable(state).flatMap(run -> run.step(ordinal).hindrance()).map(problem -> ProblemText.of(problem, words.texts()).title()).orElse("");
+        return Optional.ofNullable(state)
+                .flatMap(run -> run.step(ordinal).hindrance())
+                .map(problem -> ProblemText.of(problem, words.texts()).title())
+                .orElse("");
     }
 
     /** All that is known of it; only while there is a plan. */

@@ -91,7 +91,8 @@ final class StepList extends TreeView<StepList.Place> {
             if (item != null && !quiet) {
                 Place place = item.getValue();
                 quiet = true;
-                onPick.accept(place.step() >= 0 ? place.step() : place.group().steps().getFirst());
+                onPick.accept(
+                        place.step() >= 0 ? place.step() : place.group().steps().getFirst());
                 quiet = false;
             }
         });
@@ -108,7 +109,9 @@ final class StepList extends TreeView<StepList.Place> {
         Group group = graph.groupOf(ordinal);
         for (Cell cell : cells) {
             Place place = cell.getItem();
-            if (place != null && (place.step() == ordinal || (place.step() < 0 && place.group().equals(group)))) {
+            if (place != null
+                    && (place.step() == ordinal
+                            || (place.step() < 0 && place.group().equals(group)))) {
                 cell.draw(place);
             }
         }
@@ -118,16 +121,30 @@ final class StepList extends TreeView<StepList.Place> {
         int step = place.step();
         if (step < 0) {
             Group group = place.group();
-            GroupState state = GroupState.of(group.steps().stream().map(model::status).toList());
-            return new Row(state.status(), group.steps().stream().anyMatch(each -> !model.cause(each).isEmpty()), state.ready() + "/" + state.total(), "");
+            GroupState state =
+                    GroupState.of(group.steps().stream().map(model::status).toList());
+            return new Row(
+                    state.status(),
+                    group.steps().stream().anyMatch(each -> !model.cause(each).isEmpty()),
+                    state.ready() + "/" + state.total(),
+                    "");
         }
         StepStatus status = model.status(step);
-        String side = status.ready() ? model.step(step).took().map(PlanWords::watch).orElse("") : status == StepStatus.WAITING ? "" : model.words().status(status);
+        String side = status.ready()
+                ? model.step(step).took().map(PlanWords::watch).orElse("")
+                : status == StepStatus.WAITING ? "" : model.words().status(status);
         String cause = model.cause(step);
-        return new Row(status, !cause.isEmpty(), cause.isEmpty() ? side : model.words().held(), cause.isEmpty() ? "" : model.words().hindered(cause));
+        return new Row(
+                status,
+                !cause.isEmpty(),
+                cause.isEmpty() ? side : model.words().held(),
+                cause.isEmpty() ? "" : model.words().hindered(cause));
     }
 
-    /** Selects and unfolds what the user chose elsewhere, without telling the model, which knows; what was chosen here is in sight. */
+    /**
+     * Selects and unfolds what the user chose elsewhere, without telling the model, which knows; what was chosen here
+     * is in sight.
+     */
     void show(int ordinal) {
         if (!quiet) {
             free = false;
@@ -156,7 +173,10 @@ final class StepList extends TreeView<StepList.Place> {
         }
     }
 
-    /** With three rows before it; near the end the very end, because the last rows may be placed by a height that is out of date. */
+    /**
+     * With three rows before it; near the end the very end, because the last rows may be placed by a height that is out
+     * of date.
+     */
     private void reveal() {
         if (free) {
             moves = 0;
@@ -211,10 +231,15 @@ final class StepList extends TreeView<StepList.Place> {
                 StatusLook.hinder(icon);
                 StatusLook.hinder(content);
             }
-            Hint.on(this, () -> shown.more().isEmpty() && title.getWidth() < title.prefWidth(-1) ? place.title() : shown.more());
+            Hint.on(
+                    this,
+                    () -> shown.more().isEmpty() && title.getWidth() < title.prefWidth(-1)
+                            ? place.title()
+                            : shown.more());
             title.setText(place.title());
             side.setText(shown.side());
-            setAccessibleText(place.title() + ", " + model.words().status(shown.status()) + ", " + (shown.more().isEmpty() ? shown.side() : shown.more()));
+            setAccessibleText(place.title() + ", " + model.words().status(shown.status()) + ", "
+                    + (shown.more().isEmpty() ? shown.side() : shown.more()));
         }
     }
 }

@@ -16,7 +16,9 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Button;
 import javafx.scene.layout.Region;
 
-/** Frees a cluster, in the background, from another Hearth that went silent; offered when a run failed because of that. */
+/**
+ * Frees a cluster, in the background, from another Hearth that went silent; offered when a run failed because of that.
+ */
 public final class TakeOver {
     private final RunViewModel model;
     private final Workbench bench;
@@ -33,12 +35,15 @@ public final class TakeOver {
     }
 
     ObservableValue<Boolean> offered() {
-        return model.problems().map(problems -> problems.stream().anyMatch(problem -> problem.code() == ProblemCode.CLUSTER_LOCK_STALE));
+        return model.problems()
+                .map(problems ->
+                        problems.stream().anyMatch(problem -> problem.code() == ProblemCode.CLUSTER_LOCK_STALE));
     }
 
     /** Shown only while this is offered. */
     Button button(String id, Runnable then, String... styleClasses) {
-        Button button = Buttons.of(id, Icon.UNLOCK, model.words().texts().get("run.button.take-over"), () -> begin(then), styleClasses);
+        Button button = Buttons.of(
+                id, Icon.UNLOCK, model.words().texts().get("run.button.take-over"), () -> begin(then), styleClasses);
         Buttons.says(button, model.words().texts().get("help.run-take-over"));
         button.setMinWidth(Region.USE_PREF_SIZE);
         button.visibleProperty().bind(offered());
@@ -46,7 +51,10 @@ public final class TakeOver {
         return button;
     }
 
-    /** @param then goes on, on the window's thread; not called when the cluster stays as it is, or the user has left the page */
+    /**
+     * @param then goes on, on the window's thread; not called when the cluster stays as it is, or the user has left the
+     *     page
+     */
     void begin(Runnable then) {
         Optional<Prepared> plan = model.planProperty().getValue();
         if (atWork || plan.isEmpty() || !offered().getValue()) {
@@ -60,12 +68,13 @@ public final class TakeOver {
             Optional<Optional<Problem>> end = free(plan.get());
             work.tell(() -> {
                 atWork = false;
-                end.filter(any -> model.planProperty().getValue().equals(plan)).ifPresent(refusal -> refusal.ifPresentOrElse(model::refused, () -> {
-                    model.noticeProperty().set("");
-                    if (stays.getAsBoolean()) {
-                        then.run();
-                    }
-                }));
+                end.filter(any -> model.planProperty().getValue().equals(plan))
+                        .ifPresent(refusal -> refusal.ifPresentOrElse(model::refused, () -> {
+                            model.noticeProperty().set("");
+                            if (stays.getAsBoolean()) {
+                                then.run();
+                            }
+                        }));
             });
         });
     }

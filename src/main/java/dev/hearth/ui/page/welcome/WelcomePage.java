@@ -61,28 +61,37 @@ public final class WelcomePage implements Page {
     private final Piecemeal making = new Piecemeal();
 
     /** @param dialogs for each way that is asked about */
-    public WelcomePage(WelcomeViewModel model, boolean practice, Texts texts, InstantSource clock, Function<Way, Dialog> dialogs) {
+    public WelcomePage(
+            WelcomeViewModel model, boolean practice, Texts texts, InstantSource clock, Function<Way, Dialog> dialogs) {
         this.model = model;
         this.texts = texts;
         this.clock = clock;
-        create = Buttons.of("welcome-new", Icon.NEXT, texts.get("welcome.new"), model::create, Styles.ACCENT, Styles.LARGE);
+        create = Buttons.of(
+                "welcome-new", Icon.NEXT, texts.get("welcome.new"), model::create, Styles.ACCENT, Styles.LARGE);
         create.setContentDisplay(ContentDisplay.RIGHT);
         Card fresh = new Card(Icon.ADD, texts.get("welcome.new.title"), words("welcome.new.text"), create);
-        Card play = new Card(Icon.PRACTICE, texts.get(practice ? "welcome.practice.now" : "welcome.practice.title"),
+        Card play = new Card(
+                Icon.PRACTICE,
+                texts.get(practice ? "welcome.practice.now" : "welcome.practice.title"),
                 words("welcome.practice.text"),
                 Buttons.of("welcome-practice", Icon.RUN, texts.get("welcome.practice"), model::practise, Styles.LARGE));
         play.lookupAll("#welcome-practice").forEach(node -> node.setDisable(practice));
         unread.setId("unread");
         Card open = new Card(Icon.OPEN, texts.get("welcome.open.title"), recent, unread)
-                .withTools(Buttons.of("welcome-open-file", Icon.FILE, texts.get("welcome.open.file"), model::openFile),
-                        way(Way.ADOPTION, Icon.ADOPT), way(Way.KIT, Icon.KIT));
+                .withTools(
+                        Buttons.of("welcome-open-file", Icon.FILE, texts.get("welcome.open.file"), model::openFile),
+                        way(Way.ADOPTION, Icon.ADOPT),
+                        way(Way.KIT, Icon.KIT));
         open.setMinHeight(150);
         HBox ways = new HBox(16, fresh, play);
         for (Card card : List.of(fresh, play)) {
             HBox.setHgrow(card, Priority.ALWAYS);
             card.setPrefWidth(360);
         }
-        VBox head = new Column(8, Words.of(texts.get("welcome.title"), "h-display"), Words.of(texts.get("welcome.text"), "h-lead", "h-muted"));
+        VBox head = new Column(
+                8,
+                Words.of(texts.get("welcome.title"), "h-display"),
+                Words.of(texts.get("welcome.text"), "h-lead", "h-muted"));
         VBox column = new Column(20, head, problems, ways, open);
         column.setMaxWidth(820);
         HBox centred = new HBox(column);
@@ -90,13 +99,15 @@ public final class WelcomePage implements Page {
         centred.setAlignment(Pos.TOP_CENTER);
         column.setPadding(new Insets(36, 16, 16, 16));
         view = new Overlay(PageScroll.around(centred));
-        model.askedProperty().subscribe(asked -> asked.ifPresentOrElse(way -> ask(() -> dialogs.apply(way)), () -> {
-            making.forget();
-            view.hide();
-        }));
+        model.askedProperty()
+                .subscribe(asked -> asked.ifPresentOrElse(way -> ask(() -> dialogs.apply(way)), () -> {
+                    making.forget();
+                    view.hide();
+                }));
         recent.setId("recent");
         model.recentProperty().addListener((all, was, is) -> show(is));
-        model.begunProperty().addListener((all, was, is) -> show(model.recentProperty().get()));
+        model.begunProperty()
+                .addListener((all, was, is) -> show(model.recentProperty().get()));
         model.problems().addListener((all, was, is) -> show());
         model.unreadProperty().addListener((all, was, is) -> show());
         show(model.recentProperty().get());
@@ -140,12 +151,21 @@ public final class WelcomePage implements Page {
     }
 
     private void show() {
-        problems.getChildren().setAll(model.problems().getValue().stream().map(problem -> new ProblemRow(problem, texts)).toList());
+        problems.getChildren()
+                .setAll(model.problems().getValue().stream()
+                        .map(problem -> new ProblemRow(problem, texts))
+                        .toList());
         problems.setManaged(!problems.getChildren().isEmpty());
         // What was just tried to open is said above already.
         List<Problem> left = model.unreadProperty().get().stream()
-                .filter(some -> model.problems().getValue().stream().noneMatch(said -> said.code() == some.code() && said.args().equals(some.args()))).toList();
-        unread.getChildren().setAll(left.stream().map(problem -> new ProblemRow(problem, texts)).toList());
+                .filter(some -> model.problems().getValue().stream()
+                        .noneMatch(said ->
+                                said.code() == some.code() && said.args().equals(some.args())))
+                .toList();
+        unread.getChildren()
+                .setAll(left.stream()
+                        .map(problem -> new ProblemRow(problem, texts))
+                        .toList());
         if (!left.isEmpty()) {
             unread.getChildren().addFirst(Words.of(texts.get("welcome.unread"), "h-muted"));
         }
@@ -153,9 +173,11 @@ public final class WelcomePage implements Page {
     }
 
     private void show(List<Saved> clusters) {
-        double names = Math.min(NAME, Ruler.widest(clusters.stream().map(this::name).toList(), Fonts.STRONG, USUAL));
+        double names =
+                Math.min(NAME, Ruler.widest(clusters.stream().map(this::name).toList(), Fonts.STRONG, USUAL));
         double nodes = Ruler.widest(clusters.stream().map(this::nodes).toList(), Fonts.TEXT, USUAL);
-        recent.getChildren().setAll(clusters.stream().map(saved -> row(saved, names, nodes)).toList());
+        recent.getChildren()
+                .setAll(clusters.stream().map(saved -> row(saved, names, nodes)).toList());
         if (clusters.isEmpty()) {
             recent.getChildren().add(Words.of(texts.get("welcome.open.none"), "h-muted"));
         }
@@ -166,7 +188,9 @@ public final class WelcomePage implements Page {
     }
 
     private String nodes(Saved saved) {
-        return texts.get(saved.nodes() == 1 ? "nodes.summary.one" : "nodes.summary", Map.of("count", String.valueOf(saved.nodes())));
+        return texts.get(
+                saved.nodes() == 1 ? "nodes.summary.one" : "nodes.summary",
+                Map.of("count", String.valueOf(saved.nodes())));
     }
 
     private static Label wide(double width, Label label) {
@@ -181,8 +205,13 @@ public final class WelcomePage implements Page {
         String nodes = nodes(saved);
         Label state = state(saved);
         String age = texts.get("welcome.open.saved", Map.of("age", age(saved.savedAt())));
-        HBox row = new HBox(14, (saved.builtAt().isPresent() ? Icon.CLUSTER : Icon.FILE).picture("h-accent"), wide(names, Words.line(name, "h-strong")),
-                wide(counts, Words.line(nodes, "h-muted")), state, Words.gap(),
+        HBox row = new HBox(
+                14,
+                (saved.builtAt().isPresent() ? Icon.CLUSTER : Icon.FILE).picture("h-accent"),
+                wide(names, Words.line(name, "h-strong")),
+                wide(counts, Words.line(nodes, "h-muted")),
+                state,
+                Words.gap(),
                 Words.line(age, "h-muted", "h-small"));
         row.setAlignment(Pos.CENTER_LEFT);
         Button button = new Button();
@@ -198,19 +227,34 @@ public final class WelcomePage implements Page {
 
     /** How it was when Hearth last looked, and how long ago that is. */
     private Label state(Saved saved) {
-        Optional<Instant> begun = Optional.ofNullable(model.begunProperty().get().get(saved.name()));
+        Optional<Instant> begun =
+                Optional.ofNullable(model.begunProperty().get().get(saved.name()));
         if (begun.isPresent()) {
             Label state = Words.line(texts.get("welcome.open.begun", Map.of("age", age(begun.get()))), "h-state");
             state.setGraphic(Icon.PENDING.picture("h-running"));
             return state;
         } else if (saved.looked().isEmpty()) {
-            return Words.line(saved.builtAt().map(at -> texts.get("welcome.open.built", Map.of("age", age(at))))
-                    .orElse(texts.get("welcome.open.draft")), "h-state", "h-muted");
+            return Words.line(
+                    saved.builtAt()
+                            .map(at -> texts.get("welcome.open.built", Map.of("age", age(at))))
+                            .orElse(texts.get("welcome.open.draft")),
+                    "h-state",
+                    "h-muted");
         }
         LastLook look = saved.looked().get();
         boolean fewer = look.level() == Health.Level.DEGRADED && look.voting() < look.servers();
-        Label state = Words.line(texts.get("welcome.open." + (fewer ? "voting" : look.level().name().toLowerCase(Locale.ROOT)),
-                Map.of("voting", String.valueOf(look.voting()), "servers", String.valueOf(look.servers()), "age", age(look.at()))), "h-state");
+        Label state = Words.line(
+                texts.get(
+                        "welcome.open."
+                                + (fewer ? "voting" : look.level().name().toLowerCase(Locale.ROOT)),
+                        Map.of(
+                                "voting",
+                                String.valueOf(look.voting()),
+                                "servers",
+                                String.valueOf(look.servers()),
+                                "age",
+                                age(look.at()))),
+                "h-state");
         state.setGraphic(HealthMark.of(look.level()));
         return state;
     }

@@ -130,7 +130,9 @@ public final class WelcomeViewModel implements PageLogic {
         context.background().execute(() -> {
             try {
                 List<Saved> found = context.bench().clusters().list();
-                List<Problem> left = context.bench().clusters().unread().stream().map(WelcomeViewModel::warning).toList();
+                List<Problem> left = context.bench().clusters().unread().stream()
+                        .map(WelcomeViewModel::warning)
+                        .toList();
                 Map<String, Instant> open = new HashMap<>();
                 found.forEach(saved -> begun(saved).ifPresent(since -> open.put(saved.name(), since)));
                 context.ui().execute(() -> {
@@ -156,7 +158,9 @@ public final class WelcomeViewModel implements PageLogic {
     /** Reads its journal; one that cannot be read keeps nobody from the cluster. */
     private Optional<Instant> begun(Saved saved) {
         try {
-            return saved.builtAt().isPresent() ? Optional.empty() : Begun.since(context.bench().past(saved.name()));
+            return saved.builtAt().isPresent()
+                    ? Optional.empty()
+                    : Begun.since(context.bench().past(saved.name()));
         } catch (ProblemException e) {
             LOG.info("whether {} was begun is not known: {}", saved.name(), e.getMessage());
             return Optional.empty();
@@ -224,15 +228,22 @@ public final class WelcomeViewModel implements PageLogic {
         });
     }
 
-    /** The plan of a cluster that is in the list is opened as that one; another plan of the same name has none of its machines. */
+    /**
+     * The plan of a cluster that is in the list is opened as that one; another plan of the same name has none of its
+     * machines.
+     */
     private Opening opening(ClusterDraft draft) throws ProblemException {
-        Optional<Saved> saved = context.bench().clusters().list().stream().filter(some -> some.name().strip().equals(draft.name().strip())).findFirst();
+        Optional<Saved> saved = context.bench().clusters().list().stream()
+                .filter(some -> some.name().strip().equals(draft.name().strip()))
+                .findFirst();
         if (saved.isEmpty()) {
             return Opening.fresh(draft);
         }
         ClusterDraft kept = context.bench().clusters().load(saved.get().name());
-        List<String> machines = kept.nodes().stream().map(node -> node.host().strip()).toList();
-        boolean same = draft.nodes().stream().anyMatch(node -> machines.contains(node.host().strip()));
+        List<String> machines =
+                kept.nodes().stream().map(node -> node.host().strip()).toList();
+        boolean same = draft.nodes().stream()
+                .anyMatch(node -> machines.contains(node.host().strip()));
         return same ? new Opening(draft, Optional.of(kept), stage(saved.get())) : Opening.fresh(draft);
     }
 }

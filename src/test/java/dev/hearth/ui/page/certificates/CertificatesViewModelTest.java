@@ -41,7 +41,8 @@ class CertificatesViewModelTest {
     private final FakeWorkbench bench = new FakeWorkbench();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
     private final List<Runnable> background = new ArrayList<>();
-    private final PageContext context = new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW);
+    private final PageContext context =
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW);
     private final CertificatesViewModel page = new CertificatesViewModel(context);
     private final List<Rehearsal> rehearsed = new ArrayList<>();
 
@@ -51,7 +52,12 @@ class CertificatesViewModelTest {
         bench.rehearsals = (rehearsal, watcher) -> {
             rehearsed.add(rehearsal);
             watcher.looked(List.of(new Sight(FIRST, null)), Duration.ofSeconds(1));
-            return new Rehearsed(new DnsZone("Z1", "example.com"), List.of(new Sight(FIRST, Duration.ofMillis(3200))), 0, null, true);
+            return new Rehearsed(
+                    new DnsZone("Z1", "example.com"),
+                    List.of(new Sight(FIRST, Duration.ofMillis(3200))),
+                    0,
+                    null,
+                    true);
         };
     }
 
@@ -73,7 +79,9 @@ class CertificatesViewModelTest {
     }
 
     private List<String> problems() {
-        return page.problems().getValue().stream().map(problem -> problem.field().path() + " " + problem.code()).toList();
+        return page.problems().getValue().stream()
+                .map(problem -> problem.field().path() + " " + problem.code())
+                .toList();
     }
 
     @Test
@@ -86,10 +94,17 @@ class CertificatesViewModelTest {
     @Test
     void whatIsMissingForAProviderIsNamedAtItsFields() {
         type("certificates.provider", "route53");
-        assertEquals(List.of("certificates.route53.access-key-id FIELD_EMPTY", "certificates.domain FIELD_EMPTY", "certificates.credential DNS_CREDENTIAL_MISSING"), problems());
+        assertEquals(
+                List.of(
+                        "certificates.route53.access-key-id FIELD_EMPTY",
+                        "certificates.domain FIELD_EMPTY",
+                        "certificates.credential DNS_CREDENTIAL_MISSING"),
+                problems());
         assertTrue(page.field("certificates.credential").problemProperty().get().isEmpty(), "nobody was there yet");
         page.showProblems();
-        assertEquals(Optional.of(ProblemCode.DNS_CREDENTIAL_MISSING), page.field("certificates.credential").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.DNS_CREDENTIAL_MISSING),
+                page.field("certificates.credential").problemProperty().get().map(Problem::code));
         route53();
         assertEquals(List.of(), problems());
         assertTrue(page.field("certificates.credential").problemProperty().get().isEmpty());
@@ -105,9 +120,13 @@ class CertificatesViewModelTest {
         type("certificates.credential", " canary-token\n");
         assertEquals(Optional.of(Secret.of("canary-token")), bench.find(SecretRef.dnsCredential()));
         type("certificates.provider", "route53");
-        assertEquals("canary-secret", page.field("certificates.credential").textProperty().get());
+        assertEquals(
+                "canary-secret",
+                page.field("certificates.credential").textProperty().get());
         assertEquals(Optional.of(Secret.of("canary-secret")), bench.find(SecretRef.dnsCredential()));
-        assertEquals("AKIAIOSFODNN7EXAMPLE", page.field("certificates.route53.access-key-id").textProperty().get());
+        assertEquals(
+                "AKIAIOSFODNN7EXAMPLE",
+                page.field("certificates.route53.access-key-id").textProperty().get());
         assertFalse(draft.get().toString().contains("canary"));
         page.forget();
         assertEquals(Map.of(), bench.secrets);
@@ -138,7 +157,8 @@ class CertificatesViewModelTest {
         assertFalse(sights.getFirst().getFirst().seen());
         assertTrue(sights.getLast().getFirst().seen());
         assertEquals(Phase.SEEN, page.rehearsal().stateProperty().get().phase());
-        assertEquals(Optional.of(Samples.NOW), page.rehearsal().stateProperty().get().at());
+        assertEquals(
+                Optional.of(Samples.NOW), page.rehearsal().stateProperty().get().at());
         assertTrue(page.rehearsal().current());
         type("certificates.credential", "another");
         assertFalse(page.rehearsal().current());
@@ -181,7 +201,8 @@ class CertificatesViewModelTest {
         work();
         assertEquals(Phase.FAILED, page.rehearsal().stateProperty().get().phase());
         assertEquals(List.of(field + " " + code), problems());
-        assertTrue(draft.toldProperty().get().stream().anyMatch(problem -> problem.field().path().equals(field)));
+        assertTrue(draft.toldProperty().get().stream()
+                .anyMatch(problem -> problem.field().path().equals(field)));
         type("certificates.domain", "lab.example.com");
         assertEquals(List.of(), problems(), "it is about what stood there before");
     }
@@ -190,7 +211,9 @@ class CertificatesViewModelTest {
     void whatAnotherTryMayMendKeepsNobodyHere() {
         route53();
         bench.rehearsals = (rehearsal, watcher) -> {
-            throw Problem.blocking(ProblemCode.DNS_THROTTLED, Map.of()).retry(Retry.SOON).asException();
+            throw Problem.blocking(ProblemCode.DNS_THROTTLED, Map.of())
+                    .retry(Retry.SOON)
+                    .asException();
         };
         page.rehearseOrStop();
         work();
@@ -205,7 +228,9 @@ class CertificatesViewModelTest {
         assertEquals(List.of(), problems());
         assertFalse(page.platform());
         type("scope", "platform");
-        assertEquals("home.example.com", page.field("certificates.domain").textProperty().get());
+        assertEquals(
+                "home.example.com",
+                page.field("certificates.domain").textProperty().get());
         assertFalse(problems().isEmpty());
     }
 
@@ -219,10 +244,12 @@ class CertificatesViewModelTest {
         page.services().row(1).name().textProperty().set("nas");
         page.services().row(1).address().textProperty().set("192.168.1.200");
         page.services().row(1).port().textProperty().set("443");
-        assertEquals(List.of("services[1].name SERVICE_NAME_TAKEN", "services[1].address SERVICE_ADDRESS_OURS"), problems());
+        assertEquals(
+                List.of("services[1].name SERVICE_NAME_TAKEN", "services[1].address SERVICE_ADDRESS_OURS"), problems());
         page.services().remove(0);
         assertEquals(List.of("services[0].address SERVICE_ADDRESS_OURS"), problems());
-        assertEquals("192.168.1.200", page.services().row(0).address().textProperty().get());
+        assertEquals(
+                "192.168.1.200", page.services().row(0).address().textProperty().get());
     }
 
     @ParameterizedTest
@@ -242,6 +269,8 @@ class CertificatesViewModelTest {
         assertFalse(policy.contains("ListHostedZonesByName"));
         assertFalse(policy.contains("hostedzone/*"));
         type("certificates.route53.zone", "Z1\", \"*");
-        assertFalse(Provider.ROUTE53.permission(page.certificates()).contains("Z1"), "what is no zone is not pasted into JSON");
+        assertFalse(
+                Provider.ROUTE53.permission(page.certificates()).contains("Z1"),
+                "what is no zone is not pasted into JSON");
     }
 }

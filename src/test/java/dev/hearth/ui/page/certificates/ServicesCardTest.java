@@ -21,7 +21,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class ServicesCardTest {
     private static ClusterDraft with(String scheme) {
-        return Samples.draft().withPlatform(ClusterDraft.Platform.empty().withServices(List.of(new ClusterDraft.Service("nas", "192.168.1.40", "443", scheme))));
+        return Samples.draft()
+                .withPlatform(ClusterDraft.Platform.empty()
+                        .withServices(List.of(new ClusterDraft.Service("nas", "192.168.1.40", "443", scheme))));
     }
 
     @Test

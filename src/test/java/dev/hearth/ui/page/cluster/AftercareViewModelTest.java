@@ -59,14 +59,19 @@ class AftercareViewModelTest {
         model.chosenProperty().set("node3");
         model.typedProperty().set("node3");
         assertFalse(ready(), "one of three may fail, none of two");
-        assertEquals(List.of(1, 0), List.of(model.shrinking().orElseThrow().before().tolerated(), model.shrinking().orElseThrow().after().tolerated()));
+        assertEquals(
+                List.of(1, 0),
+                List.of(
+                        model.shrinking().orElseThrow().before().tolerated(),
+                        model.shrinking().orElseThrow().after().tolerated()));
         model.fewerProperty().set(true);
         model.typedProperty().set("node2");
         assertFalse(ready());
         model.typedProperty().set("node3");
         model.go();
         assertEquals(List.of("remove node3 " + new Concessions(true, false) + " Optional.empty"), played.done);
-        assertEquals(List.of(Errand.REMOVAL), started.stream().map(Prepared::errand).toList());
+        assertEquals(
+                List.of(Errand.REMOVAL), started.stream().map(Prepared::errand).toList());
         assertEquals(Optional.empty(), model.questionProperty().getValue());
     }
 
@@ -96,18 +101,23 @@ class AftercareViewModelTest {
             model.chosenProperty().set(leaving);
             AftercareViewModel.Shrinking quorum = model.shrinking().orElseThrow();
             assertEquals(0, model.spare(quorum.before(), ""));
-            assertEquals(leaving.equals("node4") ? 1 : 0, model.spare(quorum.after(), leaving), "a healthy one that leaves makes nothing stronger");
+            assertEquals(
+                    leaving.equals("node4") ? 1 : 0,
+                    model.spare(quorum.after(), leaving),
+                    "a healthy one that leaves makes nothing stronger");
         }
     }
 
     @Test
     void theLossOfVolumesIsAcceptedForTheNodeThatHasThem() {
         cluster(4);
-        played.volumes = List.of(new LocalVolume("pvc-1", "apps/data", "5Gi", "/var/lib/rancher/k3s/storage/pvc-1", List.of("apps/db-0")));
+        played.volumes = List.of(new LocalVolume(
+                "pvc-1", "apps/data", "5Gi", "/var/lib/rancher/k3s/storage/pvc-1", List.of("apps/db-0")));
         model.ask(Errand.REMOVAL);
         model.chosenProperty().set("node3");
         model.typedProperty().set("node3");
-        assertEquals(Optional.of(played.volumes), model.volumesProperty().getValue().answer());
+        assertEquals(
+                Optional.of(played.volumes), model.volumesProperty().getValue().answer());
         assertFalse(ready(), "four bear no more than three, but the volumes are there alone");
         model.losingProperty().set(true);
         assertTrue(ready());
@@ -172,8 +182,18 @@ class AftercareViewModelTest {
         model.ask(Errand.KIT_CHECK);
         model.kitProperty().set("/home/me/home.age");
         model.go();
-        assertEquals(List.of("checkKit /media/stick/old.age " + SecretRef.checkPassphrase(), "checkKit /home/me/home.age " + SecretRef.recoveryPassphrase()), played.done);
-        assertEquals(Map.of(SecretRef.recoveryPassphrase(), Secret.of("good"), SecretRef.checkPassphrase(), Secret.of("of the old copy")), played.secrets.given());
+        assertEquals(
+                List.of(
+                        "checkKit /media/stick/old.age " + SecretRef.checkPassphrase(),
+                        "checkKit /home/me/home.age " + SecretRef.recoveryPassphrase()),
+                played.done);
+        assertEquals(
+                Map.of(
+                        SecretRef.recoveryPassphrase(),
+                        Secret.of("good"),
+                        SecretRef.checkPassphrase(),
+                        Secret.of("of the old copy")),
+                played.secrets.given());
     }
 
     @Test
@@ -187,7 +207,8 @@ class AftercareViewModelTest {
         played.finds(Map.of("node2/config", Played.drifted("node2/config", "node2")));
         model.ask(Errand.REPAIR);
         model.go();
-        assertEquals(List.of(Errand.REPAIR), started.stream().map(Prepared::errand).toList());
+        assertEquals(
+                List.of(Errand.REPAIR), started.stream().map(Prepared::errand).toList());
     }
 
     @Test
@@ -203,7 +224,9 @@ class AftercareViewModelTest {
         model.ask(Errand.SEALING_KEY);
         model.go();
         assertEquals(List.of("newSealingKey"), played.done);
-        assertEquals(List.of(Errand.SEALING_KEY), started.stream().map(Prepared::errand).toList());
+        assertEquals(
+                List.of(Errand.SEALING_KEY),
+                started.stream().map(Prepared::errand).toList());
     }
 
     private static Snapshot snapshot(String name, int minutes) {
@@ -213,10 +236,15 @@ class AftercareViewModelTest {
     @Test
     void goingBackWantsASnapshotAndTheClustersName() {
         cluster(3);
-        played.snapshots = new Snapshots(List.of(snapshot("hearth-20261122-115500-node2-1", 5), snapshot("etcd-snapshot-node2-2", 300)), Map.of());
+        played.snapshots = new Snapshots(
+                List.of(snapshot("hearth-20261122-115500-node2-1", 5), snapshot("etcd-snapshot-node2-2", 300)),
+                Map.of());
         model.ask(Errand.SNAPSHOT);
-        assertEquals(List.of("hearth-20261122-115500-node2-1", "etcd-snapshot-node2-2"),
-                model.snapshotsProperty().getValue().answer().orElseThrow().all().stream().map(Snapshot::name).toList());
+        assertEquals(
+                List.of("hearth-20261122-115500-node2-1", "etcd-snapshot-node2-2"),
+                model.snapshotsProperty().getValue().answer().orElseThrow().all().stream()
+                        .map(Snapshot::name)
+                        .toList());
         model.chosenProperty().set("etcd-snapshot-node2-2");
         model.ask(Errand.RESTORE);
         assertEquals(Optional.of(snapshot("etcd-snapshot-node2-2", 300)), model.snapshot());
@@ -226,16 +254,26 @@ class AftercareViewModelTest {
         model.typedProperty().set("homelab");
         model.go();
         assertEquals(List.of("restore etcd-snapshot-node2-2"), played.done);
-        assertEquals(List.of(Errand.RESTORE), started.stream().map(Prepared::errand).toList());
+        assertEquals(
+                List.of(Errand.RESTORE), started.stream().map(Prepared::errand).toList());
         assertEquals(Optional.empty(), model.snapshot(), "what was chosen once is not kept");
     }
 
     @Test
     void aServerThatCannotBeLookedAtHidesNoSnapshotAndNoneIsTakenForAnother() {
         cluster(3);
-        played.snapshots = new Snapshots(List.of(snapshot("by-hand-node2-3", 9)), Map.of("node3", Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.13"))));
+        played.snapshots = new Snapshots(
+                List.of(snapshot("by-hand-node2-3", 9)),
+                Map.of("node3", Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.13"))));
         model.ask(Errand.SNAPSHOT);
-        assertEquals(1, model.snapshotsProperty().getValue().answer().orElseThrow().all().size());
+        assertEquals(
+                1,
+                model.snapshotsProperty()
+                        .getValue()
+                        .answer()
+                        .orElseThrow()
+                        .all()
+                        .size());
         model.chosenProperty().set("by-hand-node2-3");
         model.cancel();
         model.ask(Errand.SNAPSHOT);
@@ -247,7 +285,12 @@ class AftercareViewModelTest {
     @Test
     void nobodyLooksForSnapshotsWithoutThePassword() {
         cluster(2);
-        played.finds(Map.of("node1/connect", Played.fails("node1/connect", Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth")))));
+        played.finds(Map.of(
+                "node1/connect",
+                Played.fails(
+                        "node1/connect",
+                        Problem.blocking(
+                                ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth")))));
         played.snapshots = new Snapshots(List.of(snapshot("by-hand-node2-3", 9)), Map.of());
         model.ask(Errand.SNAPSHOT);
         assertEquals(List.of(ProblemCode.SSH_PASSWORD_MISSING), objections());
@@ -266,7 +309,8 @@ class AftercareViewModelTest {
         model.ask(Errand.UPGRADE);
         model.go();
         assertEquals(List.of("upgrade"), played.done);
-        assertEquals(List.of(Errand.UPGRADE), started.stream().map(Prepared::errand).toList());
+        assertEquals(
+                List.of(Errand.UPGRADE), started.stream().map(Prepared::errand).toList());
         for (String other : List.of("v1.35.9+k3s1", "v1.36.4+k3s1", "v1.36.2-rc1+k3s1")) {
             played.version = other;
             played.says("True", "True");
@@ -281,7 +325,9 @@ class AftercareViewModelTest {
         cluster(newer);
         played.finds(Map.of());
         played.says("True", "True");
-        assertEquals(Optional.of(Map.of("kube-vip", "v99.0.0")), model.patchProperty().getValue().map(Patch::components));
+        assertEquals(
+                Optional.of(Map.of("kube-vip", "v99.0.0")),
+                model.patchProperty().getValue().map(Patch::components));
         assertEquals(Optional.of(List.of()), offered());
         played.version = "v1.35.9+k3s1";
         played.says("True", "True");
@@ -310,12 +356,22 @@ class AftercareViewModelTest {
     @Test
     void withoutThePasswordItIsAskedForFirst() {
         cluster(2);
-        played.finds(Map.of("node1/connect", Played.fails("node1/connect", Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth")))));
+        played.finds(Map.of(
+                "node1/connect",
+                Played.fails(
+                        "node1/connect",
+                        Problem.blocking(
+                                ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth")))));
         model.ask(Errand.DRILL);
         assertEquals(List.of(ProblemCode.SSH_PASSWORD_MISSING), objections());
         assertFalse(ready());
         cluster(2);
-        played.finds(Map.of("node1/facts", Played.fails("node1/facts", Problem.blocking(ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.11", "user", "hearth")))));
+        played.finds(Map.of(
+                "node1/facts",
+                Played.fails(
+                        "node1/facts",
+                        Problem.blocking(
+                                ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.11", "user", "hearth")))));
         model.ask(Errand.DRILL);
         assertEquals(List.of(), objections(), "the right one may be lost");
     }
@@ -325,21 +381,28 @@ class AftercareViewModelTest {
         cluster(2);
         played.finds(Map.of("node2/config", Played.drifted("node2/config", "node2")));
         model.ask(Errand.REPAIR);
-        played.noPlan = Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
+        played.noPlan =
+                Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         model.go();
         assertEquals(List.of(ProblemCode.MIRROR_UNREACHABLE), objections());
-        assertEquals(Optional.of(Errand.REPAIR), model.questionProperty().getValue().map(AftercareViewModel.Question::errand));
+        assertEquals(
+                Optional.of(Errand.REPAIR),
+                model.questionProperty().getValue().map(AftercareViewModel.Question::errand));
         assertEquals(List.of(), started);
         played.noPlan = Optional.empty();
         model.go();
-        assertEquals(List.of(Errand.REPAIR), started.stream().map(Prepared::errand).toList(), "it may have been mended meanwhile");
+        assertEquals(
+                List.of(Errand.REPAIR),
+                started.stream().map(Prepared::errand).toList(),
+                "it may have been mended meanwhile");
     }
 
     @Test
     void aQuestionEndsWithItsPageAndWithItsPlan() {
         cluster(2);
         List<String> over = new ArrayList<>();
-        List<Runnable> leaving = List.of(cluster::left, () -> played.draft.open(ClusterDraft.empty().withName("lab")));
+        List<Runnable> leaving = List.of(
+                cluster::left, () -> played.draft.open(ClusterDraft.empty().withName("lab")));
         for (Runnable leaves : leaving) {
             model.ask(Errand.UNINSTALL);
             model.whenOver(() -> over.add("over"));
@@ -356,7 +419,13 @@ class AftercareViewModelTest {
     void whatIsPreparedForAQuestionThatIsOverIsNotBegun() {
         cluster(3);
         List<Runnable> background = new ArrayList<>();
-        PageContext slow = new PageContext(played.context().bench(), played.draft, played.context().texts(), Runnable::run, background::add, played.context().clock());
+        PageContext slow = new PageContext(
+                played.context().bench(),
+                played.draft,
+                played.context().texts(),
+                Runnable::run,
+                background::add,
+                played.context().clock());
         model = new AftercareViewModel(slow, cluster);
         model.onStart(started::add);
         model.answer(Errand.REMOVAL, "node2", "node2", true);

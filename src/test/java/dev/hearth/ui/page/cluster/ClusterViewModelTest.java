@@ -25,7 +25,11 @@ class ClusterViewModelTest {
     private final ClusterViewModel model = played.page(0.5);
 
     private StepStatus status(String id) {
-        return model.outlookProperty().getValue().orElseThrow().step(played.ordinal(id)).status();
+        return model.outlookProperty()
+                .getValue()
+                .orElseThrow()
+                .step(played.ordinal(id))
+                .status();
     }
 
     private List<ProblemCode> problems() {
@@ -50,7 +54,15 @@ class ClusterViewModelTest {
         model.outdate();
         model.look();
         assertEquals(2, played.plans, "an upgrade has changed what is planned");
-        assertEquals("v99.0.0", model.outlookProperty().getValue().orElseThrow().prepared().newest().kubeVip().version());
+        assertEquals(
+                "v99.0.0",
+                model.outlookProperty()
+                        .getValue()
+                        .orElseThrow()
+                        .prepared()
+                        .newest()
+                        .kubeVip()
+                        .version());
     }
 
     @Test
@@ -104,13 +116,21 @@ class ClusterViewModelTest {
         assertEquals(StepStatus.FAILED, status("node2/join-server"));
         assertEquals(StepStatus.SATISFIED, status("node3/join-server"));
         assertEquals(List.of(ProblemCode.NODE_AWAY), problems());
-        assertEquals(2, model.healthProperty().getValue().orElseThrow().voting(), "whatever a look that asked before has counted");
-        assertEquals(Set.of("node2"), model.healthProperty().getValue().orElseThrow().away());
-        assertEquals(played.ordinal("node2/join-server"), model.selectedProperty().get(), "it is shown to whoever has not chosen a step");
+        assertEquals(
+                2,
+                model.healthProperty().getValue().orElseThrow().voting(),
+                "whatever a look that asked before has counted");
+        assertEquals(
+                Set.of("node2"), model.healthProperty().getValue().orElseThrow().away());
+        assertEquals(
+                played.ordinal("node2/join-server"),
+                model.selectedProperty().get(),
+                "it is shown to whoever has not chosen a step");
         assertEquals(2, played.looks.size(), "and it is looked at what came of it");
         assertTrue(model.looksProperty().getValue(), "which is said at once");
         played.finds(Map.of());
-        assertEquals(StepStatus.FAILED, status("node2/join-server"), "the API knows better than a look that asked before");
+        assertEquals(
+                StepStatus.FAILED, status("node2/join-server"), "the API knows better than a look that asked before");
         played.says("True", "True", "True");
         assertEquals(StepStatus.SATISFIED, status("node2/join-server"));
         assertEquals(List.of(), problems());
@@ -149,8 +169,13 @@ class ClusterViewModelTest {
     @Test
     void whatWasSkippedIsOpenAgainOnceItsReasonIsGone() {
         model.entered();
-        Problem missing = Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth"));
-        played.finds(Map.of("node1/connect", Played.fails("node1/connect", missing), "node1/config", Played.skips("node1/config", "node1/connect")));
+        Problem missing =
+                Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth"));
+        played.finds(Map.of(
+                "node1/connect",
+                Played.fails("node1/connect", missing),
+                "node1/config",
+                Played.skips("node1/config", "node1/connect")));
         played.timePasses(Duration.ofSeconds(30));
         played.tell(new Event.RunStarted(played.prepared.plan().fingerprint(), Event.Mode.DRY_RUN, played.ids()));
         played.tell(new Event.StepProbing(StepId.of("node1/connect")));
@@ -173,18 +198,41 @@ class ClusterViewModelTest {
     @Test
     void aSecretThatIsNotThereIsAskedForAndNothingIsRed() {
         model.entered();
-        Problem missing = Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth"));
-        played.finds(Map.of("node1/connect", Played.fails("node1/connect", missing), "node1/config", Played.skips("node1/config", "node1/connect"),
-                "cluster/vip", Played.skips("cluster/vip", "node1/connect"), "node1/ready", Played.skips("node1/ready", "node1/connect"),
-                "node2/install", new Event.StepUnknown(StepId.of("node2/install"), "token", List.of())));
+        Problem missing =
+                Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth"));
+        played.finds(Map.of(
+                "node1/connect",
+                Played.fails("node1/connect", missing),
+                "node1/config",
+                Played.skips("node1/config", "node1/connect"),
+                "cluster/vip",
+                Played.skips("cluster/vip", "node1/connect"),
+                "node1/ready",
+                Played.skips("node1/ready", "node1/connect"),
+                "node2/install",
+                new Event.StepUnknown(StepId.of("node2/install"), "token", List.of())));
         assertEquals(List.of(), problems());
-        assertEquals(List.of(new Asked(PageId.NODES, Field.of("ssh.password"), List.of("node1"))), model.askedProperty().getValue());
-        assertEquals(List.of(StepStatus.WAITING, StepStatus.WAITING, StepStatus.WAITING), List.of(status("node1/connect"), status("node1/config"), status("node2/install")));
+        assertEquals(
+                List.of(new Asked(PageId.NODES, Field.of("ssh.password"), List.of("node1"))),
+                model.askedProperty().getValue());
+        assertEquals(
+                List.of(StepStatus.WAITING, StepStatus.WAITING, StepStatus.WAITING),
+                List.of(status("node1/connect"), status("node1/config"), status("node2/install")));
         played.says("True", "True", "True");
         model.select(played.ordinal("node1/connect"));
         assertEquals("Not seen", model.words().status(status("node1/connect")));
-        assertEquals("asked", model.detailProperty().getValue().orElseThrow().facts().getFirst().kind());
-        assertEquals(List.of(StepStatus.SATISFIED, StepStatus.SATISFIED), List.of(status("cluster/vip"), status("node1/ready")), "the API tells that much");
+        assertEquals(
+                "asked",
+                model.detailProperty()
+                        .getValue()
+                        .orElseThrow()
+                        .facts()
+                        .getFirst()
+                        .kind());
+        assertEquals(
+                List.of(StepStatus.SATISFIED, StepStatus.SATISFIED),
+                List.of(status("cluster/vip"), status("node1/ready")),
+                "the API tells that much");
         assertTrue(model.outlookProperty().getValue().orElseThrow().asPlanned());
     }
 
@@ -192,11 +240,20 @@ class ClusterViewModelTest {
     @Test
     void aPasswordThatIsWrongIsAskedForAndTriedAgainOnlyWhenSomebodyWantsIt() {
         model.entered();
-        Problem wrong = Problem.blocking(ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.12", "user", "hearth"));
-        Problem shut = Problem.blocking(ProblemCode.SSH_AUTH_FAILED, Map.of("host", "192.168.5.13", "user", "hearth", "tried", "publickey", "offered", "publickey"));
-        played.finds(Map.of("node2/facts", Played.fails("node2/facts", wrong), "node3/connect", Played.fails("node3/connect", shut)));
+        Problem wrong =
+                Problem.blocking(ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.12", "user", "hearth"));
+        Problem shut = Problem.blocking(
+                ProblemCode.SSH_AUTH_FAILED,
+                Map.of("host", "192.168.5.13", "user", "hearth", "tried", "publickey", "offered", "publickey"));
+        played.finds(Map.of(
+                "node2/facts",
+                Played.fails("node2/facts", wrong),
+                "node3/connect",
+                Played.fails("node3/connect", shut)));
         assertEquals(List.of(ProblemCode.SUDO_PASSWORD_WRONG, ProblemCode.SSH_AUTH_FAILED), problems());
-        assertEquals(List.of(new Asked(PageId.NODES, Field.of("ssh.sudo-password"), List.of("node2"))), model.askedProperty().getValue());
+        assertEquals(
+                List.of(new Asked(PageId.NODES, Field.of("ssh.sudo-password"), List.of("node2"))),
+                model.askedProperty().getValue());
         played.timePasses(Duration.ofSeconds(30));
         assertEquals(List.of(false, false), played.hosts.attended);
         model.lookAgain();
@@ -210,12 +267,19 @@ class ClusterViewModelTest {
     void aStepThatSawNothingForWantOfASecretIsNotRedUnlessOneNodeWasSeen() {
         model.entered();
         Problem missing = Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11"));
-        Map<String, Event> found = new java.util.HashMap<>(Map.of("desktop/download-k3s", Played.fails("desktop/download-k3s", Problem.blocking(ProblemCode.CLUSTER_NOT_FOUND, Map.of("node", "node1")))));
-        List.of("node1", "node2", "node3").forEach(node -> found.put(node + "/facts", Played.fails(node + "/facts", missing)));
+        Map<String, Event> found = new java.util.HashMap<>(Map.of(
+                "desktop/download-k3s",
+                Played.fails(
+                        "desktop/download-k3s",
+                        Problem.blocking(ProblemCode.CLUSTER_NOT_FOUND, Map.of("node", "node1")))));
+        List.of("node1", "node2", "node3")
+                .forEach(node -> found.put(node + "/facts", Played.fails(node + "/facts", missing)));
         found.put("node1/upload-k3s", Played.skips("node1/upload-k3s", "desktop/download-k3s"));
         played.finds(found);
         assertEquals(List.of(), problems());
-        assertEquals(List.of(StepStatus.WAITING, StepStatus.WAITING), List.of(status("desktop/download-k3s"), status("node1/upload-k3s")));
+        assertEquals(
+                List.of(StepStatus.WAITING, StepStatus.WAITING),
+                List.of(status("desktop/download-k3s"), status("node1/upload-k3s")));
         assertTrue(model.outlookProperty().getValue().orElseThrow().asPlanned());
 
         played.timePasses(Duration.ofSeconds(30));
@@ -238,7 +302,8 @@ class ClusterViewModelTest {
 
     @Test
     void whyThereIsNoPlanIsSaidAndTriedAgain() {
-        played.noPlan = java.util.Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
+        played.noPlan = java.util.Optional.of(
+                Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         model.entered();
         assertEquals(List.of(ProblemCode.MIRROR_UNREACHABLE), problems());
         played.noPlan = java.util.Optional.empty();

@@ -18,15 +18,23 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CopiesViewModelTest {
-    private static final MoreCopies POSTGRES = new MoreCopies(What.POSTGRES, List.of(new MoreCopies.Line("apps/blog/db.yaml", 5, "  instances: 2", "  instances: 3")));
+    private static final MoreCopies POSTGRES = new MoreCopies(
+            What.POSTGRES, List.of(new MoreCopies.Line("apps/blog/db.yaml", 5, "  instances: 2", "  instances: 3")));
     private static final MoreCopies VOLUMES = new MoreCopies(What.VOLUMES, List.of());
 
     private static final MoreCopies ARGOCD = new MoreCopies(What.ARGOCD, List.of());
 
     private static CopiesViewModel of(Played played) {
         played.copies = List.of(POSTGRES, VOLUMES, ARGOCD);
-        played.past = List.of(new Entry(1, played.now, new Event.RunStarted("", Event.Mode.APPLY,
-                Stream.of("node1/connect", "node2/connect", "cluster/vip", "cluster/verify").map(StepId::of).toList())));
+        played.past = List.of(new Entry(
+                1,
+                played.now,
+                new Event.RunStarted(
+                        "",
+                        Event.Mode.APPLY,
+                        Stream.of("node1/connect", "node2/connect", "cluster/vip", "cluster/verify")
+                                .map(StepId::of)
+                                .toList())));
         return entered(played);
     }
 
@@ -42,7 +50,9 @@ class CopiesViewModelTest {
     void eachIsPushedOrDeclinedAndGone() {
         Played played = new Played(3);
         CopiesViewModel copies = of(played);
-        assertEquals(List.of(POSTGRES, VOLUMES, ARGOCD), copies.stateProperty().getValue().offers());
+        assertEquals(
+                List.of(POSTGRES, VOLUMES, ARGOCD),
+                copies.stateProperty().getValue().offers());
         assertEquals(List.of(), played.done, "looking changes nothing");
         copies.push(POSTGRES);
         assertEquals(Optional.of("abc1234"), copies.stateProperty().getValue().pushed());
@@ -60,16 +70,25 @@ class CopiesViewModelTest {
         copies.push(ARGOCD);
         assertEquals(List.of("yes"), shown);
         assertEquals(List.of(), played.done, "the run does it");
-        assertEquals(List.of(POSTGRES, VOLUMES), copies.stateProperty().getValue().offers());
+        assertEquals(
+                List.of(POSTGRES, VOLUMES), copies.stateProperty().getValue().offers());
     }
 
     @Test
     void whoBeganWithThreeNodesWasAskedThen() {
         Played played = new Played(3);
         played.copies = List.of(POSTGRES, ARGOCD);
-        played.past = List.of(new Entry(1, played.now, new Event.RunStarted("", Event.Mode.APPLY,
-                Stream.of("node1/connect", "node2/connect", "node3/connect", "cluster/vip", "cluster/verify").map(StepId::of).toList())));
-        assertEquals(List.of(POSTGRES), entered(played).stateProperty().getValue().offers());
+        played.past = List.of(new Entry(
+                1,
+                played.now,
+                new Event.RunStarted(
+                        "",
+                        Event.Mode.APPLY,
+                        Stream.of("node1/connect", "node2/connect", "node3/connect", "cluster/vip", "cluster/verify")
+                                .map(StepId::of)
+                                .toList())));
+        assertEquals(
+                List.of(POSTGRES), entered(played).stateProperty().getValue().offers());
     }
 
     @Test
@@ -79,7 +98,9 @@ class CopiesViewModelTest {
         played.noPlan = Optional.of(Problem.blocking(ProblemCode.GIT_READ_ONLY, Map.of()));
         copies.push(POSTGRES);
         assertEquals(played.noPlan, copies.stateProperty().getValue().problem());
-        assertEquals(List.of(POSTGRES, VOLUMES, ARGOCD), copies.stateProperty().getValue().offers());
+        assertEquals(
+                List.of(POSTGRES, VOLUMES, ARGOCD),
+                copies.stateProperty().getValue().offers());
     }
 
     @Test

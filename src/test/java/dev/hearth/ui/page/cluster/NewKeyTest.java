@@ -28,8 +28,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A machine of a cluster that stands was replaced: it is said once, and then the cluster is looked at with it. */
 @ExtendWith(HeadlessToolkit.class)
 class NewKeyTest {
-    private static final Problem CHANGED = Problem.blocking(ProblemCode.SSH_HOST_KEY_CHANGED, Map.of("host", "192.168.5.12",
-            "pinned", "SHA256:R1q0Yw8dVvUe3C2kzA7hS5xTn4mJb6LpGf9oKiWuEs0", "found", "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLvi676afb39"));
+    private static final Problem CHANGED = Problem.blocking(
+            ProblemCode.SSH_HOST_KEY_CHANGED,
+            Map.of(
+                    "host",
+                    "192.168.5.12",
+                    "pinned",
+                    "SHA256:R1q0Yw8dVvUe3C2kzA7hS5xTn4mJb6LpGf9oKiWuEs0",
+                    "found",
+                    "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLvi676afb39"));
 
     private final Played played = new Played(3);
     private AftercareViewModel aftercare;
@@ -40,7 +47,13 @@ class NewKeyTest {
         return Ui.get(() -> {
             ClusterViewModel cluster = played.page(0.5);
             aftercare = new AftercareViewModel(played.context(), cluster);
-            ClusterPage page = new ClusterPage(aftercare, new CopiesViewModel(played.context(), cluster), new NewKeys(played.context()), () -> null, new FakeDesktop(), (to, field) -> {});
+            ClusterPage page = new ClusterPage(
+                    aftercare,
+                    new CopiesViewModel(played.context(), cluster),
+                    new NewKeys(played.context()),
+                    () -> null,
+                    new FakeDesktop(),
+                    (to, field) -> {});
             Stage stage = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             cluster.entered();
             played.finds(Map.of("node2/connect", Played.fails("node2/connect", CHANGED)));
@@ -54,7 +67,8 @@ class NewKeyTest {
         Stage stage = open();
         Screenshots.both(stage, "cluster-new-key", theme -> {});
         assertEquals(List.of(), Ui.get(() -> Clipped.in(stage.getScene().getRoot())));
-        assertEquals(List.of(), Ui.get(() -> Accessible.nameless(stage.getScene().getRoot())));
+        assertEquals(
+                List.of(), Ui.get(() -> Accessible.nameless(stage.getScene().getRoot())));
         int looks = played.looks.size();
         trust(new Keyboard(stage).tabTo("cluster-new-key"));
         assertEquals(Set.of(), played.hosts.changed);
@@ -74,6 +88,10 @@ class NewKeyTest {
     }
 
     private static void trust(Keyboard keys) {
-        keys.press(KeyCode.SPACE).tabTo("host-key-sure").press(KeyCode.SPACE).tabTo("host-key-trust").press(KeyCode.SPACE);
+        keys.press(KeyCode.SPACE)
+                .tabTo("host-key-sure")
+                .press(KeyCode.SPACE)
+                .tabTo("host-key-trust")
+                .press(KeyCode.SPACE);
     }
 }

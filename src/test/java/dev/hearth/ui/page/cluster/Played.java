@@ -31,8 +31,8 @@ import dev.hearth.port.SecretStore;
 import dev.hearth.port.Watching;
 import dev.hearth.text.Texts;
 import dev.hearth.ui.Operations;
-import dev.hearth.ui.Workbench.Prepared;
 import dev.hearth.ui.Workbench;
+import dev.hearth.ui.Workbench.Prepared;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.kit.FakeHosts;
 import dev.hearth.ui.page.run.Story;
@@ -54,12 +54,18 @@ import org.jspecify.annotations.Nullable;
 
 /** A cluster that a test plays: it tells what a look finds and what the API says, and its clock stands still. */
 final class Played {
-    static final PlatformSpec PLATFORM = new PlatformSpec("home.example.com", new CertificateSource.PrivateCa(), new GitTarget.None(),
-            new RecoverySpec("/home/me/homelab.kit.age", "USB stick", null), List.of(), false);
+    static final PlatformSpec PLATFORM = new PlatformSpec(
+            "home.example.com",
+            new CertificateSource.PrivateCa(),
+            new GitTarget.None(),
+            new RecoverySpec("/home/me/homelab.kit.age", "USB stick", null),
+            List.of(),
+            false);
     Prepared prepared;
     final DraftModel draft;
     /** Looks that were begun; the last one is told by {@link #finds} and {@link #ends}. */
     final List<Consumer<Entry>> looks = new ArrayList<>();
+
     final List<Event.Cancel> cancels = new ArrayList<>();
     final List<Consumer<Watching.Sight>> watchers = new ArrayList<>();
     final List<Duration> waits = new ArrayList<>();
@@ -68,6 +74,7 @@ final class Played {
     final List<String> done = new ArrayList<>();
     /** What the list of clusters is told. */
     final List<LastLook> remembered = new ArrayList<>();
+
     int plans;
     int asks;
     Optional<Problem> noPlan = Optional.empty();
@@ -75,6 +82,7 @@ final class Played {
     Snapshots snapshots = new Snapshots(List.of(), Map.of());
     /** On the disk of each node. */
     List<LocalVolume> volumes = List.of();
+
     List<MoreCopies> copies = List.of();
     final FakeHosts hosts = new FakeHosts();
     final SecretStore secrets = new MemorySecretStore(Map.of());
@@ -82,6 +90,7 @@ final class Played {
     List<Entry> past = List.of();
     /** What runs on the nodes that {@link #says} tells of. */
     String version = "v1.36.3+k3s1";
+
     Instant now = Story.START;
     private long seq;
 
@@ -93,7 +102,15 @@ final class Played {
     Played(int servers, @Nullable PlatformSpec platform) {
         prepared = new Story(servers).prepared;
         ClusterSpec bare = prepared.spec();
-        ClusterSpec spec = new ClusterSpec(bare.name(), bare.addresses(), bare.apiName(), bare.nodes(), platform, bare.sources(), bare.order(), bare.decisions());
+        ClusterSpec spec = new ClusterSpec(
+                bare.name(),
+                bare.addresses(),
+                bare.apiName(),
+                bare.nodes(),
+                platform,
+                bare.sources(),
+                bare.order(),
+                bare.decisions());
         draft = new DraftModel(any -> new Checked(spec, List.of()), ClusterDraft.empty());
         health = new Health(true, new Quorum(servers), servers, Set.of(), true, Map.of());
     }
@@ -103,42 +120,57 @@ final class Played {
     }
 
     ClusterViewModel page(double dice) {
-        return new ClusterViewModel(context(), (wait, task) -> {
-            waits.add(wait);
-            later.add(task);
-            return () -> later.remove(task);
-        }, () -> dice);
+        return new ClusterViewModel(
+                context(),
+                (wait, task) -> {
+                    waits.add(wait);
+                    later.add(task);
+                    return () -> later.remove(task);
+                },
+                () -> dice);
     }
 
     @SuppressWarnings("unchecked")
     private Workbench bench() {
-        Operations operations = (Operations) Proxy.newProxyInstance(Operations.class.getClassLoader(), new Class<?>[] {Operations.class}, (proxy, method, arguments) -> {
-            if (!method.getName().equals("health")) {
-                if (noPlan.isPresent()) {
-                    throw noPlan.get().asException();
-                }
-                if (method.getName().equals("snapshots")) {
-                    return snapshots;
-                }
-                if (method.getName().equals("volumes")) {
-                    return volumes;
-                }
-                if (method.getName().equals("copies")) {
-                    return copies;
-                }
-                done.add(method.getName() + Arrays.stream(arguments).skip(1).map(each -> " " + (each instanceof NodeSpec node ? node.name() : each)).collect(Collectors.joining()));
-                return method.getName().equals("pushCopies") ? Optional.of("abc1234") : method.getReturnType() == void.class ? null : prepared;
-            }
-            asks++;
-            return health;
-        });
-        ClusterStore clusters = (ClusterStore) Proxy.newProxyInstance(ClusterStore.class.getClassLoader(), new Class<?>[] {ClusterStore.class}, (proxy, method, arguments) -> {
-            assertEquals("looked", method.getName());
-            remembered.add((LastLook) arguments[1]);
-            return null;
-        });
-        return (Workbench) Proxy.newProxyInstance(Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) ->
-                switch (method.getName()) {
+        Operations operations = (Operations) Proxy.newProxyInstance(
+                Operations.class.getClassLoader(), new Class<?>[] {Operations.class}, (proxy, method, arguments) -> {
+                    if (!method.getName().equals("health")) {
+                        if (noPlan.isPresent()) {
+                            throw noPlan.get().asException();
+                        }
+                        if (method.getName().equals("snapshots")) {
+                            return snapshots;
+                        }
+                        if (method.getName().equals("volumes")) {
+                            return volumes;
+                        }
+                        if (method.getName().equals("copies")) {
+                            return copies;
+                        }
+                        done.add(method.getName()
+                                + Arrays.stream(arguments)
+                                        .skip(1)
+                                        .map(each -> " " + (each instanceof NodeSpec node ? node.name() : each))
+                                        .collect(Collectors.joining()));
+                        return method.getName().equals("pushCopies")
+                                ? Optional.of("abc1234")
+                                : method.getReturnType() == void.class ? null : prepared;
+                    }
+                    asks++;
+                    return health;
+                });
+        ClusterStore clusters = (ClusterStore) Proxy.newProxyInstance(
+                ClusterStore.class.getClassLoader(),
+                new Class<?>[] {ClusterStore.class},
+                (proxy, method, arguments) -> {
+                    assertEquals("looked", method.getName());
+                    remembered.add((LastLook) arguments[1]);
+                    return null;
+                });
+        return (Workbench) Proxy.newProxyInstance(
+                Workbench.class.getClassLoader(),
+                new Class<?>[] {Workbench.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
                     case "past" -> past;
                     case "hosts" -> hosts;
                     case "secrets" -> secrets;
@@ -156,7 +188,13 @@ final class Played {
     /** This Hearth has another kube-vip than the cluster. */
     void brings(String kubeVip) {
         Releases has = prepared.releases();
-        prepared = new Prepared(prepared.spec(), has, new Releases(has.k3s(), new Releases.KubeVip(kubeVip, has.kubeVip().image()), has.others()), prepared.plan(), prepared.errand());
+        prepared = new Prepared(
+                prepared.spec(),
+                has,
+                new Releases(
+                        has.k3s(), new Releases.KubeVip(kubeVip, has.kubeVip().image()), has.others()),
+                prepared.plan(),
+                prepared.errand());
     }
 
     private Prepared plan(ClusterSpec spec) throws ProblemException {
@@ -217,14 +255,22 @@ final class Played {
     }
 
     static Event drifted(String id, String node) {
-        return new Event.StepWouldAct(StepId.of(id), "other", List.of(new Change(Change.Verb.WRITE, "/etc/rancher/k3s/config.yaml", node)), true);
+        return new Event.StepWouldAct(
+                StepId.of(id),
+                "other",
+                List.of(new Change(Change.Verb.WRITE, "/etc/rancher/k3s/config.yaml", node)),
+                true);
     }
 
     /** What the API says of the nodes: {@code True} or what else stands in their condition Ready. */
     void says(String... ready) {
         List<NodeStatus> nodes = new ArrayList<>();
         for (int i = 0; i < ready.length; i++) {
-            nodes.add(new NodeStatus("node" + (i + 1), Map.of("Ready", ready[i], "EtcdIsVoter", "True"), List.of("192.168.5.1" + (i + 1)), version,
+            nodes.add(new NodeStatus(
+                    "node" + (i + 1),
+                    Map.of("Ready", ready[i], "EtcdIsVoter", "True"),
+                    List.of("192.168.5.1" + (i + 1)),
+                    version,
                     Map.of("node-role.kubernetes.io/control-plane", "true")));
         }
         watchers.getLast().accept(new Watching.Sight(nodes, Optional.empty()));

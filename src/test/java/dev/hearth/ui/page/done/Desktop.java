@@ -4,10 +4,10 @@ package dev.hearth.ui.page.done;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.run.Entry;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.Kubeconfigs;
 import dev.hearth.port.Watching;
-import dev.hearth.engine.run.Entry;
 import dev.hearth.ui.Workbench;
 import dev.hearth.ui.Workbench.Prepared;
 import java.lang.reflect.Proxy;
@@ -24,6 +24,7 @@ final class Desktop {
     Instant now = Instant.parse("2026-11-22T10:00:00Z");
     /** What was kept of earlier runs, and the plan that it is read by. */
     List<Entry> past = List.of();
+
     Optional<Prepared> prepared = Optional.empty();
     final List<String> merged = new ArrayList<>();
     boolean contains;
@@ -40,10 +41,14 @@ final class Desktop {
 
     @SuppressWarnings("unchecked")
     Workbench bench() {
-        ClusterStore store = (ClusterStore) Proxy.newProxyInstance(ClusterStore.class.getClassLoader(), new Class<?>[] {ClusterStore.class},
+        ClusterStore store = (ClusterStore) Proxy.newProxyInstance(
+                ClusterStore.class.getClassLoader(),
+                new Class<?>[] {ClusterStore.class},
                 (proxy, method, arguments) -> Path.of("/home/me/.local/share/hearth", (String) arguments[0]));
-        return (Workbench) Proxy.newProxyInstance(Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) ->
-                switch (method.getName()) {
+        return (Workbench) Proxy.newProxyInstance(
+                Workbench.class.getClassLoader(),
+                new Class<?>[] {Workbench.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
                     case "kubeconfigs" -> new Played();
                     case "clusters" -> store;
                     case "past" -> past;

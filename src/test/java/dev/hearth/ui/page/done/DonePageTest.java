@@ -41,10 +41,23 @@ class DonePageTest {
             Story story = new Story(3).toTheEnd();
             story.draft.preparedProperty().set(Optional.of(story.prepared));
             story.draft.ranProperty().set(Optional.of(story.state()));
-            return Screenshots.show(Theme.LIGHT, (Parent) new DonePage(new DoneViewModel(desktop.bench(), story.draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run),
-                    new FakeDesktop()).view(), 1035, 690);
+            return Screenshots.show(
+                    Theme.LIGHT,
+                    (Parent) new DonePage(
+                                    new DoneViewModel(
+                                            desktop.bench(),
+                                            story.draft,
+                                            Texts.in(Locale.ENGLISH),
+                                            Runnable::run,
+                                            Runnable::run),
+                                    new FakeDesktop())
+                            .view(),
+                    1035,
+                    690);
         });
-        assertEquals(Texts.in(Locale.ENGLISH).get("age.days", Map.of("count", "3")), Ui.get(() -> ((Labeled) stage.getScene().lookup("#done-proof-api-at")).getText()));
+        assertEquals(
+                Texts.in(Locale.ENGLISH).get("age.days", Map.of("count", "3")),
+                Ui.get(() -> ((Labeled) stage.getScene().lookup("#done-proof-api-at")).getText()));
         Ui.run(stage::close);
     }
 
@@ -60,11 +73,19 @@ class DonePageTest {
         assertEquals(texts.get("done.dies.drill"), model.drillProperty().getValue());
         List<Entry> more = new ArrayList<>(story.entries());
         for (String seconds : List.of("9.1", "3.2")) {
-            more.add(new Entry(1, desktop.now.minus(Duration.ofDays(3)), new Event.StepDone(StepId.of("cluster/failover"), "node1 -> node2, API silent " + seconds + " s", Duration.ofSeconds(20))));
+            more.add(new Entry(
+                    1,
+                    desktop.now.minus(Duration.ofDays(3)),
+                    new Event.StepDone(
+                            StepId.of("cluster/failover"),
+                            "node1 -> node2, API silent " + seconds + " s",
+                            Duration.ofSeconds(20))));
         }
         desktop.past = more;
         model.entered();
-        assertEquals("The last failover drill was 3 days ago: another server took the shared address, and the API was silent for 3.2 s.", model.drillProperty().getValue());
+        assertEquals(
+                "The last failover drill was 3 days ago: another server took the shared address, and the API was silent for 3.2 s.",
+                model.drillProperty().getValue());
     }
 
     private static double left(Stage stage, String id) {
@@ -73,13 +94,16 @@ class DonePageTest {
 
     @Test
     void whoHasMendedTheirKubeconfigTriesAgain() {
-        desktop.fault = Optional.of(Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "/home/me/.kube/config")));
+        desktop.fault = Optional.of(
+                Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "/home/me/.kube/config")));
         Stage stage = Ui.get(() -> {
             Story story = new Story(3).toTheEnd();
             story.draft.preparedProperty().set(Optional.of(story.prepared));
             story.draft.ranProperty().set(Optional.of(story.state()));
-            DoneViewModel model = new DoneViewModel(desktop.bench(), story.draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run);
-            Stage shown = Screenshots.show(Theme.LIGHT, (Parent) new DonePage(model, new FakeDesktop()).view(), 1035, 690);
+            DoneViewModel model = new DoneViewModel(
+                    desktop.bench(), story.draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run);
+            Stage shown =
+                    Screenshots.show(Theme.LIGHT, (Parent) new DonePage(model, new FakeDesktop()).view(), 1035, 690);
             model.entered();
             model.ask();
             model.merge();
@@ -97,17 +121,30 @@ class DonePageTest {
             Story story = new Story(3).toTheEnd();
             story.draft.preparedProperty().set(Optional.of(story.prepared));
             story.draft.ranProperty().set(Optional.of(story.state()));
-            DoneViewModel model = new DoneViewModel(desktop.bench(), story.draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run);
-            Stage shown = Screenshots.show(Theme.LIGHT, (Parent) new DonePage(model, new FakeDesktop()).view(), 1035, 690);
+            DoneViewModel model = new DoneViewModel(
+                    desktop.bench(), story.draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run);
+            Stage shown =
+                    Screenshots.show(Theme.LIGHT, (Parent) new DonePage(model, new FakeDesktop()).view(), 1035, 690);
             model.entered();
             shown.getScene().getRoot().applyCss();
             shown.getScene().getRoot().layout();
             return shown;
         });
-        assertEquals(3, Ui.get(() -> ((TableView<?>) stage.getScene().lookup("#done-members")).getItems().size()));
-        assertTrue(Ui.get(() -> ((Labeled) stage.getScene().lookup("#done-proof-api")).getText()).contains("pong"));
+        assertEquals(
+                3,
+                Ui.get(() -> ((TableView<?>) stage.getScene().lookup("#done-members"))
+                        .getItems()
+                        .size()));
+        assertTrue(Ui.get(() -> ((Labeled) stage.getScene().lookup("#done-proof-api")).getText())
+                .contains("pong"));
         assertEquals(left(stage, "#done-members"), left(stage, "#done-quorum"));
-        assertTrue(left(stage, "#done-next-nodes") > Ui.get(() -> stage.getScene().lookup("#done-quorum").localToScene(stage.getScene().lookup("#done-quorum").getLayoutBounds()).getMaxX()),
+        assertTrue(
+                left(stage, "#done-next-nodes")
+                        > Ui.get(() -> stage.getScene()
+                                .lookup("#done-quorum")
+                                .localToScene(
+                                        stage.getScene().lookup("#done-quorum").getLayoutBounds())
+                                .getMaxX()),
                 "what it says of nodes that die stands under the nodes, not under both columns");
         Ui.run(() -> ((Button) stage.getScene().lookup("#done-merge-ask")).fire());
         Ui.run(() -> {
@@ -115,7 +152,8 @@ class DonePageTest {
             stage.getScene().getRoot().layout();
         });
         Ui.run(() -> ((Button) stage.getScene().lookup("#done-merge-yes")).fire());
-        assertTrue(Ui.get(() -> ((Labeled) stage.getScene().lookup("#done-merged")).getText()).contains("homelab"));
+        assertTrue(Ui.get(() -> ((Labeled) stage.getScene().lookup("#done-merged")).getText())
+                .contains("homelab"));
         Ui.run(stage::close);
         assertEquals(List.of("homelab"), desktop.merged);
     }

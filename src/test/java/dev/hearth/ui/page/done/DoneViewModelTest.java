@@ -47,11 +47,20 @@ class DoneViewModelTest {
         Proof proof = model.proofProperty().get().orElseThrow();
         assertTrue(proof.ready());
         assertEquals("https://192.168.5.200:6443", proof.server());
-        assertEquals("192.168.5.200 pong from node1", proof.seen(Claim.API).orElseThrow().evidence());
-        assertEquals("3 Ready, 3 voters, VIP 192.168.5.200 on node1", proof.seen(Claim.MEMBERS).orElseThrow().evidence());
-        assertEquals(List.of("node1 True True", "node2 True True", "node3 True True"),
-                proof.members().stream().map(member -> member.name() + " " + member.ready() + " " + member.voter()).toList());
-        assertEquals(texts.get("done.quorum.safe", Map.of("servers", "3", "tolerated", "1", "majority", "2")), model.quorum(proof));
+        assertEquals(
+                "192.168.5.200 pong from node1",
+                proof.seen(Claim.API).orElseThrow().evidence());
+        assertEquals(
+                "3 Ready, 3 voters, VIP 192.168.5.200 on node1",
+                proof.seen(Claim.MEMBERS).orElseThrow().evidence());
+        assertEquals(
+                List.of("node1 True True", "node2 True True", "node3 True True"),
+                proof.members().stream()
+                        .map(member -> member.name() + " " + member.ready() + " " + member.voter())
+                        .toList());
+        assertEquals(
+                texts.get("done.quorum.safe", Map.of("servers", "3", "tolerated", "1", "majority", "2")),
+                model.quorum(proof));
     }
 
     /** The draft of a cluster that was opened again: nothing ran since. */
@@ -67,16 +76,30 @@ class DoneViewModelTest {
         Story story = new Story(3).toTheEnd();
         List<Entry> kept = new ArrayList<>(story.entries());
         // Later a run of something else, and one that was cut off.
-        kept.add(new Entry(9001, Story.START.plusSeconds(90_000), new Event.RunStarted("other", Event.Mode.APPLY, List.of(StepId.of("node1/drain")))));
-        kept.add(new Entry(9002, Story.START.plusSeconds(90_001), new Event.RunEnded(Event.Outcome.READY, Duration.ofSeconds(1))));
-        kept.add(new Entry(9003, Story.START.plusSeconds(90_002), new Event.RunStarted(story.prepared.plan().fingerprint(), Event.Mode.APPLY, List.of(Claim.API.step(), Claim.MEMBERS.step()))));
+        kept.add(new Entry(
+                9001,
+                Story.START.plusSeconds(90_000),
+                new Event.RunStarted("other", Event.Mode.APPLY, List.of(StepId.of("node1/drain")))));
+        kept.add(new Entry(
+                9002, Story.START.plusSeconds(90_001), new Event.RunEnded(Event.Outcome.READY, Duration.ofSeconds(1))));
+        kept.add(new Entry(
+                9003,
+                Story.START.plusSeconds(90_002),
+                new Event.RunStarted(
+                        story.prepared.plan().fingerprint(),
+                        Event.Mode.APPLY,
+                        List.of(Claim.API.step(), Claim.MEMBERS.step()))));
         DoneViewModel model = reopened(story, kept);
         assertEquals(Optional.empty(), model.proofProperty().get());
         model.entered();
         Proof proof = model.proofProperty().get().orElseThrow();
         assertTrue(proof.ready());
-        assertEquals("192.168.5.200 pong from node1", proof.seen(Claim.API).orElseThrow().evidence());
-        assertTrue(proof.seen(Claim.API).orElseThrow().at().isBefore(Story.START.plusSeconds(3600)), "when it was seen, not when it is told");
+        assertEquals(
+                "192.168.5.200 pong from node1",
+                proof.seen(Claim.API).orElseThrow().evidence());
+        assertTrue(
+                proof.seen(Claim.API).orElseThrow().at().isBefore(Story.START.plusSeconds(3600)),
+                "when it was seen, not when it is told");
         assertEquals(1, desktop.watchers.size(), "and its members are followed");
     }
 
@@ -86,7 +109,9 @@ class DoneViewModelTest {
         Story two = new Story(2);
         desktop.past = three.entries();
         desktop.prepared = Optional.of(two.prepared);
-        DraftModel draft = new DraftModel(some -> new Checked((some.name().isEmpty() ? three : two).prepared.spec(), List.of()), ClusterDraft.empty());
+        DraftModel draft = new DraftModel(
+                some -> new Checked((some.name().isEmpty() ? three : two).prepared.spec(), List.of()),
+                ClusterDraft.empty());
         draft.preparedProperty().set(Optional.of(three.prepared));
         draft.ranProperty().set(Optional.of(three.state()));
         DoneViewModel model = new DoneViewModel(desktop.bench(), draft, texts, Runnable::run, Runnable::run);
@@ -122,7 +147,9 @@ class DoneViewModelTest {
         Proof proof = open(new Story(3).untilJoins()).proofProperty().get().orElseThrow();
         assertFalse(proof.ready());
         assertEquals(Optional.empty(), proof.seen(Claim.MEMBERS));
-        assertEquals(List.of(true, false, false), proof.members().stream().map(Member::complete).toList());
+        assertEquals(
+                List.of(true, false, false),
+                proof.members().stream().map(Member::complete).toList());
         assertEquals("-", proof.members().getLast().ready());
     }
 
@@ -132,11 +159,16 @@ class DoneViewModelTest {
         assertEquals(List.of(), desktop.watchers);
         model.entered();
         assertEquals("", live(model));
-        List<NodeStatus> nodes = List.of(node("node1", "True", "True"), node("node2", "Unknown", "True"), node("spare", "True", "True"));
+        List<NodeStatus> nodes =
+                List.of(node("node1", "True", "True"), node("node2", "Unknown", "True"), node("spare", "True", "True"));
         desktop.watchers.getFirst().accept(new Watching.Sight(nodes, Optional.empty()));
-        assertEquals("node1 SERVER True True, node2 SERVER Unknown True, node3 SERVER - -, spare SERVER True True", live(model));
+        assertEquals(
+                "node1 SERVER True True, node2 SERVER Unknown True, node3 SERVER - -, spare SERVER True True",
+                live(model));
         desktop.watchers.getFirst().accept(new Watching.Sight(nodes.subList(0, 1), Optional.of(silence())));
-        assertEquals("node1 SERVER True True, node2 SERVER - -, node3 SERVER - - silent since 2026-11-22T10:00:00Z", live(model));
+        assertEquals(
+                "node1 SERVER True True, node2 SERVER - -, node3 SERVER - - silent since 2026-11-22T10:00:00Z",
+                live(model));
         Consumer<Watching.Sight> late = desktop.watchers.getFirst();
         model.left();
         assertEquals(List.of(), desktop.watchers);
@@ -159,13 +191,24 @@ class DoneViewModelTest {
     }
 
     private static String live(DoneViewModel model) {
-        return model.liveProperty().getValue().map(live -> live.members().stream()
-                .map(member -> member.name() + " " + member.role() + " " + member.ready() + " " + member.voter()).collect(Collectors.joining(", "))
-                + live.silentSince().map(since -> " silent since " + since).orElse("")).orElse("");
+        return model.liveProperty()
+                .getValue()
+                .map(live -> live.members().stream()
+                                .map(member -> member.name() + " " + member.role() + " " + member.ready() + " "
+                                        + member.voter())
+                                .collect(Collectors.joining(", "))
+                        + live.silentSince()
+                                .map(since -> " silent since " + since)
+                                .orElse(""))
+                .orElse("");
     }
 
     private static NodeStatus node(String name, String ready, String voter) {
-        return new NodeStatus(name, Map.of("Ready", ready, "EtcdIsVoter", voter), List.of("192.168.5.19"), "v1.36.3+k3s1",
+        return new NodeStatus(
+                name,
+                Map.of("Ready", ready, "EtcdIsVoter", voter),
+                List.of("192.168.5.19"),
+                "v1.36.3+k3s1",
                 Map.of("node-role.kubernetes.io/control-plane", "true"));
     }
 
@@ -178,7 +221,16 @@ class DoneViewModelTest {
         for (int servers = 1; servers <= 5; servers++) {
             DoneViewModel model = open(new Story(servers).toTheEnd());
             String key = servers == 1 ? "done.quorum.one" : servers == 2 ? "done.quorum.two" : "done.quorum.safe";
-            assertEquals(texts.get(key, Map.of("servers", "" + servers, "tolerated", "" + (servers - 1) / 2, "majority", "" + (servers / 2 + 1))),
+            assertEquals(
+                    texts.get(
+                            key,
+                            Map.of(
+                                    "servers",
+                                    "" + servers,
+                                    "tolerated",
+                                    "" + (servers - 1) / 2,
+                                    "majority",
+                                    "" + (servers / 2 + 1))),
                     model.quorum(model.proofProperty().get().orElseThrow()));
         }
     }
@@ -199,7 +251,9 @@ class DoneViewModelTest {
         model.merge();
         assertEquals(List.of("homelab"), desktop.merged);
         assertEquals(Merge.DONE, model.mergeProperty().getValue());
-        assertTrue(model.mergedProperty().get().contains("config.1"), model.mergedProperty().get());
+        assertTrue(
+                model.mergedProperty().get().contains("config.1"),
+                model.mergedProperty().get());
     }
 
     @Test
@@ -215,10 +269,13 @@ class DoneViewModelTest {
         DoneViewModel model = open(new Story(3).toTheEnd());
         model.entered();
         model.ask();
-        desktop.fault = Optional.of(Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "/home/me/.kube/config")));
+        desktop.fault = Optional.of(
+                Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "/home/me/.kube/config")));
         model.merge();
         assertEquals(Merge.FAILED, model.mergeProperty().getValue());
-        assertTrue(model.mergedProperty().get().contains("/home/me/.kube/config"), model.mergedProperty().get());
+        assertTrue(
+                model.mergedProperty().get().contains("/home/me/.kube/config"),
+                model.mergedProperty().get());
         model.left();
         model.entered();
         assertEquals(Merge.OFFERED, model.mergeProperty().getValue(), "it may be mended by now");

@@ -38,11 +38,20 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ProofTest {
-    private static final Map<String, String> POLLS = Map.of("cluster/argo-cd-page", "https://argocd.home.example.com/", "cluster/https", "https://traefik.home.example.com/",
-            "cluster/private-ca", "Certificate cert-manager/hearth-ca");
-    private final ClusterSpec spec = Optional.ofNullable(ClusterDrafts.check(Samples.draft().withPlatform(Platform.empty()
-            .withCertificates(new Certificates("home.example.com", "", "", Route53.empty(), Rfc2136.empty()))
-            .withServices(List.of(new Service("nas", "192.168.1.5", "5001", "https"))))).spec()).orElseThrow();
+    private static final Map<String, String> POLLS = Map.of(
+            "cluster/argo-cd-page",
+            "https://argocd.home.example.com/",
+            "cluster/https",
+            "https://traefik.home.example.com/",
+            "cluster/private-ca",
+            "Certificate cert-manager/hearth-ca");
+    private final ClusterSpec spec = Optional.ofNullable(ClusterDrafts.check(Samples.draft()
+                            .withPlatform(Platform.empty()
+                                    .withCertificates(new Certificates(
+                                            "home.example.com", "", "", Route53.empty(), Rfc2136.empty()))
+                                    .withServices(List.of(new Service("nas", "192.168.1.5", "5001", "https")))))
+                    .spec())
+            .orElseThrow();
 
     private record Played(StepInfo info) implements Step {
         @Override
@@ -58,16 +67,32 @@ class ProofTest {
 
     /** The last step fails when its id ends in an exclamation mark. */
     private Proof proof(String... ids) {
-        Plan plan = Plan.of(List.of(ids).stream().map(ProofTest::id)
-                .<Step>map(id -> new Played(new StepInfo(id, "cluster", null, List.of(), Set.of(), Patience.none(POLLS.getOrDefault(id.value(), "x"))))).toList(), true);
+        Plan plan = Plan.of(
+                List.of(ids).stream()
+                        .map(ProofTest::id)
+                        .<Step>map(id -> new Played(new StepInfo(
+                                id,
+                                "cluster",
+                                null,
+                                List.of(),
+                                Set.of(),
+                                Patience.none(POLLS.getOrDefault(id.value(), "x")))))
+                        .toList(),
+                true);
         List<Event> events = new ArrayList<>();
         boolean failed = false;
-        events.add(new Event.RunStarted(plan.fingerprint(), Event.Mode.APPLY, List.of(ids).stream().map(ProofTest::id).toList()));
+        events.add(new Event.RunStarted(
+                plan.fingerprint(),
+                Event.Mode.APPLY,
+                List.of(ids).stream().map(ProofTest::id).toList()));
         for (String each : ids) {
             StepId id = id(each);
             failed |= each.endsWith("!");
             events.add(new Event.StepProbing(id));
-            events.add(each.endsWith("!") ? new Event.StepFailed(id, Problem.blocking(ProblemCode.STEP_TIMEOUT, Map.of())) : new Event.StepSatisfied(id, "seen " + id.value()));
+            events.add(
+                    each.endsWith("!")
+                            ? new Event.StepFailed(id, Problem.blocking(ProblemCode.STEP_TIMEOUT, Map.of()))
+                            : new Event.StepSatisfied(id, "seen " + id.value()));
         }
         events.add(new Event.RunEnded(failed ? Event.Outcome.FAILED : Event.Outcome.READY, Duration.ofSeconds(9)));
         List<Entry> entries = new ArrayList<>();
@@ -83,8 +108,12 @@ class ProofTest {
     void claimsWhatThePlanHasAndSaysWhatEachStepFound() {
         Proof proof = proof("cluster/vip", "cluster/unseal-proof", "cluster/certificate", "cluster/proof-push");
         assertTrue(proof.ready());
-        assertEquals(List.of(Claim.API, Claim.UNSEALED, Claim.CERTIFICATE, Claim.PUSH), proof.proven().stream().map(Proof.Proven::claim).toList());
-        assertEquals("seen cluster/unseal-proof", proof.seen(Claim.UNSEALED).orElseThrow().evidence());
+        assertEquals(
+                List.of(Claim.API, Claim.UNSEALED, Claim.CERTIFICATE, Claim.PUSH),
+                proof.proven().stream().map(Proof.Proven::claim).toList());
+        assertEquals(
+                "seen cluster/unseal-proof",
+                proof.seen(Claim.UNSEALED).orElseThrow().evidence());
     }
 
     @Test
@@ -93,7 +122,9 @@ class ProofTest {
         assertFalse(proof.ready());
         assertEquals(Optional.empty(), proof.seen(Claim.ARGO_CD));
         assertEquals(2, proof.proven().size());
-        assertEquals(List.of("https://traefik.home.example.com/dashboard/", "https://nas.home.example.com/"), proof.pages().links().stream().map(Pages.Link::url).toList());
+        assertEquals(
+                List.of("https://traefik.home.example.com/dashboard/", "https://nas.home.example.com/"),
+                proof.pages().links().stream().map(Pages.Link::url).toList());
     }
 
     @Test
@@ -104,21 +135,34 @@ class ProofTest {
 
     @Test
     void whoHasNoDnsForThePagesGetsTheirNamesAsALineOfAHostsFile() {
-        assertEquals("192.168.1.201 argocd.home.example.com traefik.home.example.com nas.home.example.com",
-                proof("cluster/https", "cluster/routes", "cluster/argo-cd-page").pages().hosts(Ipv4.of("192.168.1.201")));
+        assertEquals(
+                "192.168.1.201 argocd.home.example.com traefik.home.example.com nas.home.example.com",
+                proof("cluster/https", "cluster/routes", "cluster/argo-cd-page")
+                        .pages()
+                        .hosts(Ipv4.of("192.168.1.201")));
     }
 
     @Test
     void whoHasNoDomainIsToldWhereTheHostsFileIsAndOfNoProvider() {
         assertTrue(names("home.example.com", "Linux").contains("at the domain's provider"));
-        assertTrue(names("home.arpa", "Linux").startsWith("These pages open on this computer once the line below is at the end of /etc/hosts;"));
+        assertTrue(names("home.arpa", "Linux")
+                .startsWith("These pages open on this computer once the line below is at the end of /etc/hosts;"));
         assertTrue(names("attic.home.arpa", "Windows 11").contains(" C:\\Windows\\System32\\drivers\\etc\\hosts;"));
         assertFalse(names("home.arpa", "Mac OS X").contains("provider"));
     }
 
     private String names(String domain, String os) {
         PlatformSpec some = spec.platform();
-        return Pages.names(new PlatformSpec(domain, some.certificates(), some.git(), some.recovery(), some.services(), some.highAvailability()),
-                Ipv4.of("192.168.1.201"), os, Texts.in(Locale.ENGLISH));
+        return Pages.names(
+                new PlatformSpec(
+                        domain,
+                        some.certificates(),
+                        some.git(),
+                        some.recovery(),
+                        some.services(),
+                        some.highAvailability()),
+                Ipv4.of("192.168.1.201"),
+                os,
+                Texts.in(Locale.ENGLISH));
     }
 }

@@ -36,7 +36,8 @@ class GitViewModelTest {
     private static final String PLACE = "git@github.com:ann/home.git";
     private final FakeWorkbench bench = new FakeWorkbench();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final GitViewModel page = new GitViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
+    private final GitViewModel page = new GitViewModel(
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
 
     @BeforeEach
     void open() {
@@ -58,7 +59,9 @@ class GitViewModelTest {
     }
 
     private List<String> problems() {
-        return page.problems().getValue().stream().map(problem -> problem.field().path() + " " + problem.code()).toList();
+        return page.problems().getValue().stream()
+                .map(problem -> problem.field().path() + " " + problem.code())
+                .toList();
     }
 
     @Test
@@ -78,7 +81,9 @@ class GitViewModelTest {
         type("git.kind", "ssh");
         assertEquals(PLACE, page.field("git.place").textProperty().get());
         type("git.kind", "https");
-        assertEquals("https://git.example.com/home.git", page.field("git.place").textProperty().get());
+        assertEquals(
+                "https://git.example.com/home.git",
+                page.field("git.place").textProperty().get());
     }
 
     @Test
@@ -87,7 +92,9 @@ class GitViewModelTest {
         type("git.place", "https://git.example.com/home.git");
         assertEquals(List.of("git.token GIT_TOKEN_MISSING"), problems());
         page.testOrStop();
-        assertEquals(Optional.of(ProblemCode.GIT_TOKEN_MISSING), page.field("git.token").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.GIT_TOKEN_MISSING),
+                page.field("git.token").problemProperty().get().map(Problem::code));
         assertEquals(List.of(), bench.git.opened);
         type("git.token", "canary-token");
         assertEquals(List.of(), problems());
@@ -111,7 +118,9 @@ class GitViewModelTest {
         type("git.token", "old");
         type("git.place", pasted);
         page.field("git.place").show();
-        assertEquals("https://git.example.com/home.git", page.field("git.place").textProperty().get());
+        assertEquals(
+                "https://git.example.com/home.git",
+                page.field("git.place").textProperty().get());
         assertEquals(user, draft.get().platform().git().user());
         assertEquals(token, page.field("git.token").textProperty().get());
         assertFalse(draft.get().toString().contains("canary"));
@@ -121,7 +130,11 @@ class GitViewModelTest {
 
     @Test
     void soIsThatOfAPlanFileThatIsOpened() {
-        draft.open(draft.get().withPlatform(draft.get().platform().withGit(new ClusterDraft.Git("", "https://oauth2:canary@git.example.com/home.git", "", "", ""))));
+        draft.open(draft.get()
+                .withPlatform(draft.get()
+                        .platform()
+                        .withGit(new ClusterDraft.Git(
+                                "", "https://oauth2:canary@git.example.com/home.git", "", "", ""))));
         assertFalse(draft.get().toString().contains("canary"));
         assertEquals(Optional.of(Secret.of("canary")), bench.find(SecretRef.gitToken()));
     }
@@ -196,7 +209,14 @@ class GitViewModelTest {
         }
         ssh();
         page.testOrStop();
-        assertEquals(standing, page.test().stateProperty().get().heads().orElseThrow().standing(draft.get().name()));
+        assertEquals(
+                standing,
+                page.test()
+                        .stateProperty()
+                        .get()
+                        .heads()
+                        .orElseThrow()
+                        .standing(draft.get().name()));
         type("git.branch", "other");
         assertFalse(page.test().current());
     }
@@ -209,8 +229,16 @@ class GitViewModelTest {
         page.testOrStop();
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
         page.useOwnBranch();
-        assertEquals("hearth/" + draft.get().name(), draft.get().platform().git().branch());
-        assertEquals(Standing.OWN, page.test().stateProperty().get().heads().orElseThrow().standing(draft.get().name()));
+        assertEquals(
+                "hearth/" + draft.get().name(), draft.get().platform().git().branch());
+        assertEquals(
+                Standing.OWN,
+                page.test()
+                        .stateProperty()
+                        .get()
+                        .heads()
+                        .orElseThrow()
+                        .standing(draft.get().name()));
         assertEquals(List.of(), problems());
     }
 
@@ -223,7 +251,14 @@ class GitViewModelTest {
         assertEquals(List.of(), problems());
         bench.git.files.put(GitRecord.FILE, GitRecord.line("another"));
         page.testOrStop();
-        assertEquals(Standing.ANOTHER, page.test().stateProperty().get().heads().orElseThrow().standing(draft.get().name()));
+        assertEquals(
+                Standing.ANOTHER,
+                page.test()
+                        .stateProperty()
+                        .get()
+                        .heads()
+                        .orElseThrow()
+                        .standing(draft.get().name()));
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
         draft.edit(it -> it.withName("another"));
         assertEquals(List.of(), problems(), "it is that cluster");
@@ -326,7 +361,8 @@ class GitViewModelTest {
     void aHostThatIsAwayIsSaidOnceAndKeepsNobody() {
         List<String> ways = new ArrayList<>();
         page.onReady(() -> ways.add("next"));
-        bench.git.problem = Optional.of(Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of()).retry(Retry.SOON));
+        bench.git.problem = Optional.of(
+                Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of()).retry(Retry.SOON));
         ssh();
         assertFalse(page.primary());
         assertEquals(List.of(), ways);

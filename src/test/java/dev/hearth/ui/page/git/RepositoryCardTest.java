@@ -21,14 +21,25 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class RepositoryCardTest {
     private final FakeWorkbench bench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(bench::check, Samples.draft().withPlatform(ClusterDraft.Platform.empty().withGit(new ClusterDraft.Git("https", "", "", "", ""))));
-    private final Scene scene = Ui.get(() -> new Scene(new RepositoryCard(new GitViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW)),
-            Texts.in(Locale.ENGLISH), new FakeDesktop())));
+    private final DraftModel draft = new DraftModel(
+            bench::check,
+            Samples.draft()
+                    .withPlatform(
+                            ClusterDraft.Platform.empty().withGit(new ClusterDraft.Git("https", "", "", "", ""))));
+    private final Scene scene = Ui.get(() -> new Scene(new RepositoryCard(
+            new GitViewModel(new PageContext(
+                    bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW)),
+            Texts.in(Locale.ENGLISH),
+            new FakeDesktop())));
 
     @Test
     void aPastedTokenIsNotLeftInTheAddressUntilTheFieldIsLeft() {
-        Ui.run(() -> ((TextField) scene.lookup("#git-place")).replaceSelection("https://oauth2:canary@git.home/ann/home.git"));
-        Ui.await("the address alone", () -> Ui.get(() -> draft.get().platform().git()).equals(new ClusterDraft.Git("https", "https://git.home/ann/home.git", "", "", "oauth2")));
+        Ui.run(() -> ((TextField) scene.lookup("#git-place"))
+                .replaceSelection("https://oauth2:canary@git.home/ann/home.git"));
+        Ui.await(
+                "the address alone",
+                () -> Ui.get(() -> draft.get().platform().git())
+                        .equals(new ClusterDraft.Git("https", "https://git.home/ann/home.git", "", "", "oauth2")));
         assertEquals("canary", Ui.get(() -> ((TextField) scene.lookup("#git-token")).getText()));
         assertEquals("https://git.home/ann/home.git", Ui.get(() -> ((TextField) scene.lookup("#git-place")).getText()));
     }
@@ -36,7 +47,9 @@ class RepositoryCardTest {
     @Test
     void whoTypesAnAddressWithANameIsNotInterrupted() {
         String address = "https://ann@git.home/ann/home.git";
-        address.chars().forEach(letter -> Ui.run(() -> ((TextField) scene.lookup("#git-place")).replaceSelection(Character.toString(letter))));
+        address.chars()
+                .forEach(letter -> Ui.run(
+                        () -> ((TextField) scene.lookup("#git-place")).replaceSelection(Character.toString(letter))));
         assertEquals(address, Ui.get(() -> ((TextField) scene.lookup("#git-place")).getText()));
     }
 }

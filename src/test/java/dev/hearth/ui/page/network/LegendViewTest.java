@@ -23,10 +23,22 @@ class LegendViewTest {
     @Test
     void everyNodeIsToldInALargeSubnetToo() {
         TestWindow window = Ui.get(() -> TestWindow.on(new FakeWorkbench()));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> window.session.begin(Samples.draft()
-                .withNetwork(new ClusterDraft.Network("192.168.0.0/22", "192.168.0.1", "192.168.0.1", "", "192.168.1.200", "192.168.1.201-220", "", ""))
-                .withNodes(List.of(Samples.node("node1", "192.168.1.111"), Samples.node("node2", "192.168.1.113"), Samples.node("node3", "192.168.1.115")))));
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.0.0/22",
+                        "192.168.0.1",
+                        "192.168.0.1",
+                        "",
+                        "192.168.1.200",
+                        "192.168.1.201-220",
+                        "",
+                        ""))
+                .withNodes(List.of(
+                        Samples.node("node1", "192.168.1.111"),
+                        Samples.node("node2", "192.168.1.113"),
+                        Samples.node("node3", "192.168.1.115")))));
         Screenshots.settle(stage);
         assertEquals(List.of(), Ui.get(() -> Clipped.in(window.session.view())));
         Ui.run(stage::close);

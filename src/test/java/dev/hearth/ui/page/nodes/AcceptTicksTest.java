@@ -37,7 +37,8 @@ class AcceptTicksTest {
     @Test
     void oneTickAcceptsForAllNodesAndNodesThatDifferAreShown() {
         TestWindow window = Ui.get(() -> TestWindow.on(bench()).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> {
             window.session.begin(Samples.draft());
             window.session.wizard().next();
@@ -45,7 +46,10 @@ class AcceptTicksTest {
         });
         Ui.run(() -> window.session.view().requestFocus());
         Screenshots.both(stage, "nodes-accept", window.session.view()::show);
-        assertTrue(Ui.get(() -> stage.getScene().getRoot().lookupAll(".label").stream().anyMatch(label -> ((Label) label).getText().equals("Should fix or accept: 5. Counted per node."))),
+        assertTrue(
+                Ui.get(() -> stage.getScene().getRoot().lookupAll(".label").stream()
+                        .anyMatch(label ->
+                                ((Label) label).getText().equals("Should fix or accept: 5. Counted per node."))),
                 "there are two rows below");
         assertFalse(there(stage, "accept-node1-res-mem"), "one tick stands for the three");
         fire(stage, "accept-all-res-mem");
@@ -77,7 +81,8 @@ class AcceptTicksTest {
     @Test
     void nextLeadsToTheFirstFindingThatStopsTheBuild() {
         TestWindow window = Ui.get(() -> TestWindow.on(bench()).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> {
             window.session.begin(Samples.draft());
             window.session.wizard().next();
@@ -88,7 +93,9 @@ class AcceptTicksTest {
         assertEquals("accept-all-res-disk", focusedAfterNext(window, stage));
         fire(stage, "preflight-as-matrix");
         assertEquals("finding-node1-res-disk", focusedAfterNext(window, stage));
-        Ui.run(() -> window.session.draft().edit(draft -> draft.withNodes(draft.nodes().subList(0, 2))));
+        Ui.run(() -> window.session
+                .draft()
+                .edit(draft -> draft.withNodes(draft.nodes().subList(0, 2))));
         Ui.run(() -> window.session.view().focus(FindingFields.CHECKS));
         assertEquals("preflight-run", focused(stage), "what was found is of other machines");
         Ui.run(stage::close);
@@ -97,7 +104,9 @@ class AcceptTicksTest {
     private static String focusedAfterNext(TestWindow window, Stage stage) {
         Ui.run(() -> window.session.view().requestFocus());
         Ui.run(window.session.wizard()::next);
-        assertEquals(PageId.NODES, Ui.get(() -> window.session.wizard().currentProperty().get()));
+        assertEquals(
+                PageId.NODES,
+                Ui.get(() -> window.session.wizard().currentProperty().get()));
         return focused(stage);
     }
 
@@ -111,11 +120,33 @@ class AcceptTicksTest {
         List<Finding> all = new ArrayList<>();
         for (String node : List.of("node1", "node2", "node3")) {
             all.add(new Finding("ssh", node, Status.OK, "", null));
-            all.add(new Finding("res.mem", node, Status.SHOULD_FIX, "3.7 GiB", Problem.warning(ProblemCode.PREFLIGHT_MEMORY,
-                    Map.of("node", node, "found", "3.7 GiB", "required", "4 GiB"))));
-            all.add(node.equals("node3") ? new Finding("res.disk", node, Status.OK, "212 GiB", null)
-                    : new Finding("res.disk", node, Status.SHOULD_FIX, "11 GiB", Problem.warning(ProblemCode.DISK_FULL,
-                            Map.of("host", node, "path", "/var/lib", "needed", "20 GiB", "free", "11 GiB"))));
+            all.add(new Finding(
+                    "res.mem",
+                    node,
+                    Status.SHOULD_FIX,
+                    "3.7 GiB",
+                    Problem.warning(
+                            ProblemCode.PREFLIGHT_MEMORY,
+                            Map.of("node", node, "found", "3.7 GiB", "required", "4 GiB"))));
+            all.add(
+                    node.equals("node3")
+                            ? new Finding("res.disk", node, Status.OK, "212 GiB", null)
+                            : new Finding(
+                                    "res.disk",
+                                    node,
+                                    Status.SHOULD_FIX,
+                                    "11 GiB",
+                                    Problem.warning(
+                                            ProblemCode.DISK_FULL,
+                                            Map.of(
+                                                    "host",
+                                                    node,
+                                                    "path",
+                                                    "/var/lib",
+                                                    "needed",
+                                                    "20 GiB",
+                                                    "free",
+                                                    "11 GiB"))));
         }
         bench.preflight = spec -> new Report(Samples.NOW, all);
         return bench;

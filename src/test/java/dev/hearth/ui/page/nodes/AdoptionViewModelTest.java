@@ -28,7 +28,8 @@ import org.junit.jupiter.api.Test;
 class AdoptionViewModelTest {
     private final FakeWorkbench bench = new FakeWorkbench();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final PageContext context = new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW);
+    private final PageContext context =
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW);
     private final AdoptionViewModel adoption = new AdoptionViewModel(context);
     private final List<Arrived> arrived = new ArrayList<>();
 
@@ -64,19 +65,25 @@ class AdoptionViewModelTest {
         assertTrue(found());
         assertEquals(List.of(), bench.saved, "nothing is kept before somebody wants it");
         adoption.open();
-        assertEquals(List.of("node2", "node3"), question().keys().stream().map(UnknownKey::node).toList());
+        assertEquals(
+                List.of("node2", "node3"),
+                question().keys().stream().map(UnknownKey::node).toList());
         question().answer().accept(true);
         assertEquals(List.of(new Arrived(bench.adoption.get().draft(), true)), arrived);
-        assertEquals(List.of("home"), bench.saved.stream().map(ClusterDraft::name).toList());
+        assertEquals(
+                List.of("home"), bench.saved.stream().map(ClusterDraft::name).toList());
         assertEquals(List.of("home"), bench.built);
     }
 
     @Test
     void aKubeconfigNamesTheServerThatIsAsked() {
-        bench.servers = Optional.of(List.of(new ClusterDraft.Node("node2", "192.168.1.12", "", "server", "", ClusterDraft.Ssh.empty()),
+        bench.servers = Optional.of(List.of(
+                new ClusterDraft.Node("node2", "192.168.1.12", "", "server", "", ClusterDraft.Ssh.empty()),
                 new ClusterDraft.Node("node1", "192.168.1.11", "", "server", "", ClusterDraft.Ssh.empty())));
         adoption.kubeconfig(Path.of("kubeconfig"));
-        assertEquals("192.168.1.12", adoption.nodes().field("nodes.host").textProperty().get());
+        assertEquals(
+                "192.168.1.12",
+                adoption.nodes().field("nodes.host").textProperty().get());
         assertEquals(bench.servers, adoption.serversProperty().getValue().answer());
     }
 
@@ -86,8 +93,12 @@ class AdoptionViewModelTest {
         bench.hosts.pinned.add("192.168.1.11");
         enter();
         adoption.kubeconfig(Path.of("kubeconfig"));
-        assertEquals(Optional.of(ProblemCode.ADOPT_KUBECONFIG), adoption.problemProperty().getValue().map(Problem::code));
-        assertEquals("192.168.1.11", adoption.nodes().field("nodes.host").textProperty().get());
+        assertEquals(
+                Optional.of(ProblemCode.ADOPT_KUBECONFIG),
+                adoption.problemProperty().getValue().map(Problem::code));
+        assertEquals(
+                "192.168.1.11",
+                adoption.nodes().field("nodes.host").textProperty().get());
         adoption.ask();
         assertEquals(Optional.empty(), adoption.problemProperty().getValue());
         assertTrue(found());
@@ -118,7 +129,9 @@ class AdoptionViewModelTest {
         bench.hosts.pinned.add("192.168.1.11");
         enter();
         adoption.ask();
-        List<ProblemCode> questions = adoption.lookProperty().getValue().answer().orElseThrow().questions().stream().map(Problem::code).toList();
+        List<ProblemCode> questions = adoption.lookProperty().getValue().answer().orElseThrow().questions().stream()
+                .map(Problem::code)
+                .toList();
         assertEquals(List.of(ProblemCode.FIELD_EMPTY), questions);
         adoption.open();
         assertEquals(List.of(false), arrived.stream().map(Arrived::stands).toList());
@@ -132,8 +145,11 @@ class AdoptionViewModelTest {
         bench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         enter();
         adoption.ask();
-        AdoptionViewModel.Found found = adoption.lookProperty().getValue().answer().orElseThrow();
-        assertEquals(List.of(ProblemCode.ADOPT_NO_VIP), found.questions().stream().map(Problem::code).toList());
+        AdoptionViewModel.Found found =
+                adoption.lookProperty().getValue().answer().orElseThrow();
+        assertEquals(
+                List.of(ProblemCode.ADOPT_NO_VIP),
+                found.questions().stream().map(Problem::code).toList());
         assertTrue(found.spec().isPresent());
         adoption.open();
         assertEquals(List.of(true), arrived.stream().map(Arrived::stands).toList());
@@ -145,36 +161,51 @@ class AdoptionViewModelTest {
         bench.hosts.pinned.add("192.168.1.11");
         enter();
         adoption.ask();
-        assertEquals(Optional.of(ProblemCode.ADOPT_NO_SERVER), adoption.lookProperty().getValue().problem().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.ADOPT_NO_SERVER),
+                adoption.lookProperty().getValue().problem().map(Problem::code));
         bench.adoption = Optional.of(Samples.adoption());
         adoption.ask();
         assertTrue(found());
         adoption.back();
         assertFalse(found());
-        assertEquals("192.168.1.11", adoption.nodes().field("nodes.host").textProperty().get());
-        assertEquals("canary-password", adoption.nodes().field("ssh.password").textProperty().get());
+        assertEquals(
+                "192.168.1.11",
+                adoption.nodes().field("nodes.host").textProperty().get());
+        assertEquals(
+                "canary-password",
+                adoption.nodes().field("ssh.password").textProperty().get());
     }
 
     @Test
     void aNameThatIsInTheListIsToldBeforeAnybodyIsAsked() {
         bench.saved.add(Samples.draft());
-        bench.listed.add(new dev.hearth.port.ClusterStore.Saved("home", Samples.NOW, Optional.empty(), 3, Optional.empty()));
+        bench.listed.add(
+                new dev.hearth.port.ClusterStore.Saved("home", Samples.NOW, Optional.empty(), 3, Optional.empty()));
         bench.hosts.pinned.add("192.168.1.11");
         enter();
         adoption.ask();
-        assertEquals(Optional.of(ProblemCode.CLUSTER_ALREADY_HERE), adoption.lookProperty().getValue().problem().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.CLUSTER_ALREADY_HERE),
+                adoption.lookProperty().getValue().problem().map(Problem::code));
         assertEquals(0, bench.adoptions);
     }
 
     @Test
     void whatIsMissingIsToldAtItsField() {
         adoption.ask();
-        assertEquals(Optional.of(ProblemCode.FIELD_EMPTY), adoption.name().problemProperty().get().map(Problem::code));
-        assertEquals(Optional.of(ProblemCode.FIELD_EMPTY), adoption.nodes().field("nodes.host").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.FIELD_EMPTY),
+                adoption.name().problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.FIELD_EMPTY),
+                adoption.nodes().field("nodes.host").problemProperty().get().map(Problem::code));
         enter();
         adoption.nodes().field("nodes.host").textProperty().set("pi.home.arpa");
         adoption.ask();
-        assertTrue(adoption.nodes().field("nodes.address").problemProperty().get().isPresent(), "a name needs an address beside it");
+        assertTrue(
+                adoption.nodes().field("nodes.address").problemProperty().get().isPresent(),
+                "a name needs an address beside it");
         assertEquals(0, bench.adoptions);
     }
 }

@@ -53,14 +53,23 @@ class GrowthDialogTest {
     void whatAnotherServerMeansForTheQuorumIsSaidBeforeItIsAdded() {
         FakeWorkbench bench = new FakeWorkbench();
         Ui.run(() -> {
-            PageContext context = new PageContext(bench, new DraftModel(bench::check, Samples.draft()), TEXTS, Runnable::run, Runnable::run, () -> Samples.NOW);
+            PageContext context = new PageContext(
+                    bench,
+                    new DraftModel(bench::check, Samples.draft()),
+                    TEXTS,
+                    Runnable::run,
+                    Runnable::run,
+                    () -> Samples.NOW);
             NodesViewModel main = new NodesViewModel(context);
             GrowthViewModel model = new GrowthViewModel(context, main, main::field);
             Scene scene = new Scene(GrowthDialog.open(model, new FakeDesktop(), () -> {}));
             Theme.LIGHT.applyTo(scene);
             scene.getRoot().applyCss();
             Label advice = (Label) scene.lookup("#growth-quorum");
-            assertEquals(QuorumText.of(new Quorum(3), TEXTS), advice.getText(), "Hearth proposes nothing that it would warn of");
+            assertEquals(
+                    QuorumText.of(new Quorum(3), TEXTS),
+                    advice.getText(),
+                    "Hearth proposes nothing that it would warn of");
             model.nodes().field("nodes.role").textProperty().set("server");
             assertEquals(QuorumText.of(new Quorum(4), TEXTS), advice.getText());
         });
@@ -72,13 +81,22 @@ class GrowthDialogTest {
         FakeWorkbench bench = new FakeWorkbench();
         bench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
         bench.listed.add(new Saved("home", Samples.NOW, Optional.of(Samples.NOW), 3, Optional.empty()));
-        bench.saved.add(Samples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", ""))
-                .withPlatform(ClusterDraft.Platform.empty().withGit(new ClusterDraft.Git("https", "https://git.example.com/ann/home.git", "", "", "git"))));
-        Problem missing = Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
+        bench.saved.add(Samples.draft()
+                .withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", ""))
+                .withPlatform(ClusterDraft.Platform.empty()
+                        .withGit(
+                                new ClusterDraft.Git("https", "https://git.example.com/ann/home.git", "", "", "git"))));
+        Problem missing =
+                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
         bench.shut = Optional.of(missing);
-        bench.preflight = spec -> new Report(Samples.NOW, spec.nodes().stream().map(node -> new Finding("ssh", node.name(), Status.BLOCKING, "", missing)).toList());
+        bench.preflight = spec -> new Report(
+                Samples.NOW,
+                spec.nodes().stream()
+                        .map(node -> new Finding("ssh", node.name(), Status.BLOCKING, "", missing))
+                        .toList());
         TestWindow window = Ui.get(() -> TestWindow.on(bench).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         fire(stage, "open-home");
         fire(stage, "cluster-growth");
         fire(stage, "growth-next");
@@ -95,10 +113,12 @@ class GrowthDialogTest {
         fire(stage, "growth-next");
         assertEquals("_Add it", Ui.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
         fire(stage, "growth-back");
-        bench.shut = Optional.of(Problem.blocking(ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
+        bench.shut = Optional.of(Problem.blocking(
+                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
         fire(stage, "growth-next");
         assertEquals("git-token", focused(stage));
-        assertFalse(Ui.get(() -> stage.getScene().lookup("#growth-next").isDisabled()), "it joins without the repository");
+        assertFalse(
+                Ui.get(() -> stage.getScene().lookup("#growth-next").isDisabled()), "it joins without the repository");
         picture(window, stage, "cluster-add-later");
         assertEquals(List.of(), Ui.get(() -> Accessible.nameless(window.session.view())));
         Ui.run(stage::close);
@@ -111,21 +131,30 @@ class GrowthDialogTest {
         FakeWorkbench bench = new FakeWorkbench();
         bench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
         bench.listed.add(new Saved("home", Samples.NOW, Optional.of(Samples.NOW), 3, Optional.empty()));
-        bench.saved.add(Samples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+        bench.saved.add(
+                Samples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
         TestWindow window = Ui.get(() -> TestWindow.on(bench).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         fire(stage, "open-home");
         fire(stage, "cluster-growth");
-        bench.shut = Optional.of(Problem.blocking(ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
+        bench.shut = Optional.of(Problem.blocking(
+                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
         fire(stage, "growth-next");
         fire(stage, "growth-next");
-        bench.shut = refused ? Optional.of(Problem.blocking(ProblemCode.CLUSTER_BUSY, Map.of("host", "node1"))) : Optional.empty();
+        bench.shut = refused
+                ? Optional.of(Problem.blocking(ProblemCode.CLUSTER_BUSY, Map.of("host", "node1")))
+                : Optional.empty();
         fire(stage, "growth-next");
-        assertEquals(PageId.RUN, Ui.get(() -> window.session.wizard().currentProperty().get()));
+        assertEquals(
+                PageId.RUN,
+                Ui.get(() -> window.session.wizard().currentProperty().get()));
         assertEquals(4, Ui.get(() -> bench.saved.getLast().nodes().size()), "it can be tried again");
         Ui.run(() -> window.session.wizard().lead(PageId.CLUSTER));
         assertEquals(refused ? 3 : 4, Ui.get(() -> bench.saved.getLast().nodes().size()));
-        assertEquals(refused ? 3 : 4, Ui.get(() -> window.session.draft().get().nodes().size()));
+        assertEquals(
+                refused ? 3 : 4,
+                Ui.get(() -> window.session.draft().get().nodes().size()));
         Ui.run(stage::close);
     }
 
@@ -156,10 +185,20 @@ class GrowthDialogTest {
         FakeWorkbench bench = new FakeWorkbench();
         Deque<Runnable> background = new ArrayDeque<>();
         Ui.run(() -> {
-            PageContext context = new PageContext(bench, new DraftModel(bench::check, Samples.draft()), TEXTS, Runnable::run, background::add, () -> Samples.NOW);
+            PageContext context = new PageContext(
+                    bench,
+                    new DraftModel(bench::check, Samples.draft()),
+                    TEXTS,
+                    Runnable::run,
+                    background::add,
+                    () -> Samples.NOW);
             NodesViewModel main = new NodesViewModel(context);
             GrowthViewModel model = new GrowthViewModel(context, main, main::field);
-            Stage stage = Screenshots.show(Theme.LIGHT, GrowthDialog.open(model, new FakeDesktop(), () -> {}), Screenshots.WIDTH, Screenshots.HEIGHT);
+            Stage stage = Screenshots.show(
+                    Theme.LIGHT,
+                    GrowthDialog.open(model, new FakeDesktop(), () -> {}),
+                    Screenshots.WIDTH,
+                    Screenshots.HEIGHT);
             Scene scene = stage.getScene();
             model.draft().get().nodes().forEach(node -> bench.hosts.pinned.add(node.host()));
             background.clear();
@@ -180,11 +219,29 @@ class GrowthDialogTest {
     void nextLeadsToWhatKeepsItFromJoining() {
         FakeWorkbench bench = new FakeWorkbench();
         Ui.run(() -> {
-            PageContext context = new PageContext(bench, new DraftModel(bench::check, Samples.draft()), TEXTS, Runnable::run, Runnable::run, () -> Samples.NOW);
+            PageContext context = new PageContext(
+                    bench,
+                    new DraftModel(bench::check, Samples.draft()),
+                    TEXTS,
+                    Runnable::run,
+                    Runnable::run,
+                    () -> Samples.NOW);
             NodesViewModel main = new NodesViewModel(context);
             GrowthViewModel model = new GrowthViewModel(context, main, main::field);
-            Finding small = new Finding("res.mem", "node4", Status.SHOULD_FIX, "1 GiB", Problem.warning(ProblemCode.PREFLIGHT_MEMORY, Map.of("node", "node4", "found", "1 GiB", "required", "4 GiB")));
-            Finding old = new Finding("old.k3s", "node4", Status.BLOCKING, "k3s", Problem.blocking(ProblemCode.NODE_FOREIGN_K3S, Map.of("node", "node4", "found", "k3s")));
+            Finding small = new Finding(
+                    "res.mem",
+                    "node4",
+                    Status.SHOULD_FIX,
+                    "1 GiB",
+                    Problem.warning(
+                            ProblemCode.PREFLIGHT_MEMORY,
+                            Map.of("node", "node4", "found", "1 GiB", "required", "4 GiB")));
+            Finding old = new Finding(
+                    "old.k3s",
+                    "node4",
+                    Status.BLOCKING,
+                    "k3s",
+                    Problem.blocking(ProblemCode.NODE_FOREIGN_K3S, Map.of("node", "node4", "found", "k3s")));
             Scene scene = new Scene(GrowthDialog.open(model, new FakeDesktop(), () -> {}));
             Theme.LIGHT.applyTo(scene);
             scene.getRoot().applyCss();

@@ -34,9 +34,14 @@ class GrowthWithoutGitTest {
     private final PracticeWorkbench bench = PracticeWorkbench.begin(new LeapClock());
     private final WindowThread window = new WindowThread();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
-    private final DraftModel draft = new DraftModel(bench::check, bench.firstDraft().withPlatform(
-            bench.firstDraft().platform().withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", ""))));
-    private final PageContext context = new PageContext(bench, draft, Texts.in(Locale.ENGLISH), window, background, bench.clock());
+    private final DraftModel draft = new DraftModel(
+            bench::check,
+            bench.firstDraft()
+                    .withPlatform(bench.firstDraft()
+                            .platform()
+                            .withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", ""))));
+    private final PageContext context =
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), window, background, bench.clock());
     private final List<Prepared> started = new ArrayList<>();
 
     @AfterEach
@@ -63,19 +68,31 @@ class GrowthWithoutGitTest {
         window.run(() -> growth.nodes().field("nodes.role").textProperty().set("agent"));
         window.run(growth::next);
         window.await("the checks are over", () -> {
-            growth.nodes().keys().questionProperty().get().ifPresent(question -> question.answer().accept(true));
+            growth.nodes()
+                    .keys()
+                    .questionProperty()
+                    .get()
+                    .ifPresent(question -> question.answer().accept(true));
             return growth.nodes().preflight().current();
         });
-        window.run(() -> growth.nodes().preflight().accept(growth.nodes().preflight().open(), true));
+        window.run(() ->
+                growth.nodes().preflight().accept(growth.nodes().preflight().open(), true));
         window.run(growth::next);
-        window.await("it was looked what changes", () -> growth.lookedProperty().getValue().isPresent());
+        window.await(
+                "it was looked what changes",
+                () -> growth.lookedProperty().getValue().isPresent());
         assertEquals(List.of(), window.get(() -> growth.problemsProperty().getValue()));
-        assertEquals(List.of(ProblemCode.GIT_HOST_KEY_CHANGED), growth.postponed().problems().stream().map(Problem::code).toList());
+        assertEquals(
+                List.of(ProblemCode.GIT_HOST_KEY_CHANGED),
+                growth.postponed().problems().stream().map(Problem::code).toList());
         window.run(growth::next);
         assertEquals(Optional.empty(), started.getFirst().plan().ordinal(PlatformIds.REPOSITORY));
-        assertTrue(started.getFirst().plan().ordinal(PlatformIds.RECOVERY_KIT).isPresent(), "the kit holds the plan with the node");
+        assertTrue(
+                started.getFirst().plan().ordinal(PlatformIds.RECOVERY_KIT).isPresent(),
+                "the kit holds the plan with the node");
         assertEquals(Event.Outcome.READY, run(started.getFirst()));
         bench.homelab().set(Fault.GIT_HOST_KEY_CHANGED, false);
-        assertEquals(Event.Outcome.READY, run(bench.operations().repair(draft.spec().orElseThrow())));
+        assertEquals(
+                Event.Outcome.READY, run(bench.operations().repair(draft.spec().orElseThrow())));
     }
 }

@@ -31,16 +31,29 @@ class HostsDialogTest {
         FakeWorkbench bench = new FakeWorkbench();
         bench.sweep = (targets, known, done) -> Samples.seen();
         TestWindow window = Ui.get(() -> TestWindow.on(bench).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         ClusterDraft.Network lan = Samples.draft().network();
         Ui.run(() -> {
-            window.session.begin(Samples.draft().withNetwork(new ClusterDraft.Network("192.168.0.0/16", lan.gateway(), lan.dns(), lan.dhcp(), lan.vip(), lan.pool(), lan.traefik(), lan.apiName())));
+            window.session.begin(Samples.draft()
+                    .withNetwork(new ClusterDraft.Network(
+                            "192.168.0.0/16",
+                            lan.gateway(),
+                            lan.dns(),
+                            lan.dhcp(),
+                            lan.vip(),
+                            lan.pool(),
+                            lan.traefik(),
+                            lan.apiName())));
             window.session.wizard().next();
             window.session.nodes().hosts().open("");
         });
         assertEquals(0, told(stage, "look.part"));
         assertEquals(1, told(stage, "hosts.missing"), "an SSH server that is off is switched on at the machine itself");
-        assertEquals("Add nodes", Ui.get(() -> ((Labeled) stage.getScene().lookup("#hosts-take")).getText()), "none is a number that nobody adds");
+        assertEquals(
+                "Add nodes",
+                Ui.get(() -> ((Labeled) stage.getScene().lookup("#hosts-take")).getText()),
+                "none is a number that nobody adds");
         Ui.run(() -> ((ButtonBase) stage.getScene().lookup("#hosts-look")).fire());
         Screenshots.settle(stage);
         assertEquals(1, told(stage, "look.part"));
@@ -52,7 +65,10 @@ class HostsDialogTest {
     }
 
     private static long told(Stage stage, String key) {
-        return Ui.get(() -> ((Parent) ((ScrollPane) stage.getScene().lookup("#hosts-list")).getContent()).getChildrenUnmodifiable().stream()
-                .filter(row -> row instanceof Label label && label.getText().equals(TEXTS.get(key))).count());
+        return Ui.get(() -> ((Parent) ((ScrollPane) stage.getScene().lookup("#hosts-list")).getContent())
+                .getChildrenUnmodifiable().stream()
+                        .filter(row ->
+                                row instanceof Label label && label.getText().equals(TEXTS.get(key)))
+                        .count());
     }
 }

@@ -37,7 +37,9 @@ class KitPassphraseTest {
             return Optional.empty();
         }
     };
-    private final Workbench forgetful = PlayedPort.port(Workbench.class, (name, arguments) -> name.equals("secrets") ? secrets : bench.kits());
+
+    private final Workbench forgetful =
+            PlayedPort.port(Workbench.class, (name, arguments) -> name.equals("secrets") ? secrets : bench.kits());
     private final List<String> opened = new ArrayList<>();
     private final List<Runnable> background = new ArrayList<>();
 
@@ -48,7 +50,10 @@ class KitPassphraseTest {
 
     private KitPassphrase of(ClusterDraft.Platform platform) {
         DraftModel draft = new DraftModel(bench::check, bench.firstDraft().withPlatform(platform));
-        return new KitPassphrase(new PageContext(forgetful, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, bench.clock()), draft);
+        return new KitPassphrase(
+                new PageContext(
+                        forgetful, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, bench.clock()),
+                draft);
     }
 
     private KitPassphrase ofWhole() {
@@ -69,7 +74,8 @@ class KitPassphraseTest {
 
     @Test
     void theKitThatIsThereHasToOpenBeforeAnythingIsBegun() throws Exception {
-        bench.kits().write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
+        bench.kits()
+                .write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
         KitPassphrase kit = ofWhole();
         assertTrue(kit.wanted());
         assertTrue(kit.missing());
@@ -77,7 +83,9 @@ class KitPassphraseTest {
         assertFalse(kit.missing());
         kit.prove(() -> opened.add("wrong"));
         assertEquals(List.of(), opened);
-        assertEquals(Optional.of(ProblemCode.KIT_PASSPHRASE_WRONG), kit.field().problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.KIT_PASSPHRASE_WRONG),
+                kit.field().problemProperty().get().map(Problem::code));
         kit.field().textProperty().set("four words of mine");
         assertTrue(kit.wanted(), "it stays to be seen what was typed");
         kit.prove(() -> opened.add("right"));
@@ -86,7 +94,8 @@ class KitPassphraseTest {
 
     @Test
     void nothingIsBegunOnceItWasGivenUp() throws Exception {
-        bench.kits().write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
+        bench.kits()
+                .write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
         Workbench whole = PlayedPort.port(Workbench.class, (name, arguments) -> switch (name) {
             case "secrets" -> secrets;
             case "kits" -> bench.kits();
@@ -95,8 +104,13 @@ class KitPassphraseTest {
             case "ssh" -> bench.ssh();
             default -> throw new UnsupportedOperationException(name);
         });
-        DraftModel draft = new DraftModel(bench::check, bench.firstDraft().withPlatform(ClusterDraft.Platform.empty().withRecovery(new ClusterDraft.Recovery(FILE, "a drawer", ""))));
-        PageContext context = new PageContext(whole, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, bench.clock());
+        DraftModel draft = new DraftModel(
+                bench::check,
+                bench.firstDraft()
+                        .withPlatform(ClusterDraft.Platform.empty()
+                                .withRecovery(new ClusterDraft.Recovery(FILE, "a drawer", ""))));
+        PageContext context =
+                new PageContext(whole, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, bench.clock());
         NodesViewModel main = new NodesViewModel(context);
         GrowthViewModel growth = new GrowthViewModel(context, main, main::field);
         background.clear();

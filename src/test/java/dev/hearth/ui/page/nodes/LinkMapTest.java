@@ -24,7 +24,17 @@ class LinkMapTest {
         ", , true, '', '', UNKNOWN",
     })
     void theWorstOfWhatIsKnownCounts(Double rtt, Integer lost, boolean whole, String open, String shut, Heat heat) {
-        assertEquals(heat, Heat.of(new Link("a", "b", Optional.ofNullable(rtt), Optional.ofNullable(lost), Optional.of(1500), whole, some(open), some(shut))));
+        assertEquals(
+                heat,
+                Heat.of(new Link(
+                        "a",
+                        "b",
+                        Optional.ofNullable(rtt),
+                        Optional.ofNullable(lost),
+                        Optional.of(1500),
+                        whole,
+                        some(open),
+                        some(shut))));
     }
 
     private static List<String> some(String ports) {

@@ -39,33 +39,53 @@ class MendRowsTest {
     @Test
     void oneButtonLeavesItToHearthWhereverItShowsAndTakesThatBack() {
         TestWindow window = Ui.get(() -> TestWindow.on(bench()).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> {
             window.session.begin(Samples.draft());
             window.session.wizard().next();
             window.session.wizard().next();
         });
         Screenshots.settle(stage);
-        assertEquals(LINE, Ui.get(() -> ((Label) stage.getScene().lookup("#mend-old-vip-node2-old-vip-lines")).getText()));
-        assertEquals(PageId.NODES, Ui.get(() -> window.session.wizard().currentProperty().get()));
+        assertEquals(
+                LINE, Ui.get(() -> ((Label) stage.getScene().lookup("#mend-old-vip-node2-old-vip-lines")).getText()));
+        assertEquals(
+                PageId.NODES,
+                Ui.get(() -> window.session.wizard().currentProperty().get()));
         assertTrue(stops(window));
 
         fire(stage, "mend-ip-vip-free-node2-old-vip");
         fire(stage, "mend-net-fw-node2-net-fw");
         Screenshots.settle(stage);
         Ui.run(() -> window.session.view().requestFocus());
-        assertEquals(3, Ui.get(() -> ((Label) stage.getScene().lookup("#mend-net-fw-node2-net-fw-lines")).getText().lines().count()));
+        assertEquals(
+                3,
+                Ui.get(() -> ((Label) stage.getScene().lookup("#mend-net-fw-node2-net-fw-lines"))
+                        .getText()
+                        .lines()
+                        .count()));
         Screenshots.both(stage, "nodes-mend", window.session.view()::show);
         fire(stage, "mend-net-fw-node2-net-fw-more");
         Screenshots.settle(stage);
         Ui.run(() -> ((ScrollPane) stage.getScene().lookup("#preflight-scroll")).setVvalue(1));
         Screenshots.both(stage, "nodes-mend-rules", window.session.view()::show);
-        assertEquals(5, Ui.get(() -> ((Label) stage.getScene().lookup("#mend-net-fw-node2-net-fw-lines")).getText().lines().count()));
+        assertEquals(
+                5,
+                Ui.get(() -> ((Label) stage.getScene().lookup("#mend-net-fw-node2-net-fw-lines"))
+                        .getText()
+                        .lines()
+                        .count()));
         assertEquals(Set.of("node2/old.vip", "node2/net.fw"), mended(window));
-        assertTrue(Ui.get(() -> ((ButtonBase) stage.getScene().lookup("#mend-old-vip-node2-old-vip")).getText().startsWith("Take it back")), "both say so");
+        assertTrue(
+                Ui.get(() -> ((ButtonBase) stage.getScene().lookup("#mend-old-vip-node2-old-vip"))
+                        .getText()
+                        .startsWith("Take it back")),
+                "both say so");
         assertTrue(!stops(window), "nothing else stops the build");
         assertEquals(List.of(), Ui.get(() -> Accessible.nameless(window.session.view())));
-        assertEquals(List.of("node2: Hearth will fix it", "Cluster: Hearth will fix it", "node2: Hearth will fix it"), chips(stage));
+        assertEquals(
+                List.of("node2: Hearth will fix it", "Cluster: Hearth will fix it", "node2: Hearth will fix it"),
+                chips(stage));
         assertEquals(0, orders(stage), "nobody is told to do what Hearth does");
 
         fire(stage, "mend-old-vip-node2-old-vip");
@@ -83,7 +103,9 @@ class MendRowsTest {
         assertEquals("Must fix", word(stage, "finding-node2-old-vip"));
         assertEquals("Hearth will fix it", word(stage, "finding-node2-net-fw"));
         fire(stage, "finding-node2-net-fw");
-        assertTrue(Ui.get(() -> ((ScrollPane) stage.getScene().lookup("#preflight-scroll")).getVvalue() > 0), "it is brought into sight");
+        assertTrue(
+                Ui.get(() -> ((ScrollPane) stage.getScene().lookup("#preflight-scroll")).getVvalue() > 0),
+                "it is brought into sight");
         fire(stage, "finding-node2-old-vip");
         Screenshots.both(stage, "nodes-matrix-finding", window.session.view()::show);
         assertEquals(null, Ui.get(() -> stage.getScene().lookup("#accept-node2-net-fw")), "one at a time");
@@ -102,11 +124,16 @@ class MendRowsTest {
 
     /** Of those nodes that something was found on. */
     private static List<String> chips(Stage stage) {
-        return Ui.get(() -> stage.getScene().getRoot().lookupAll("#preflight-groups .h-chip").stream().map(chip -> ((Label) chip).getText()).filter(text -> !text.contains("node1")).toList());
+        return Ui.get(() -> stage.getScene().getRoot().lookupAll("#preflight-groups .h-chip").stream()
+                .map(chip -> ((Label) chip).getText())
+                .filter(text -> !text.contains("node1"))
+                .toList());
     }
 
     private static long orders(Stage stage) {
-        return Ui.get(() -> stage.getScene().getRoot().lookupAll("#preflight-groups .h-fix").stream().filter(Node::isVisible).count());
+        return Ui.get(() -> stage.getScene().getRoot().lookupAll("#preflight-groups .h-fix").stream()
+                .filter(Node::isVisible)
+                .count());
     }
 
     private static FakeWorkbench bench() {
@@ -116,22 +143,56 @@ class MendRowsTest {
         List<Finding> all = new ArrayList<>();
         for (String node : List.of("node1", "node2", "node3")) {
             all.add(new Finding("ssh", node, Status.OK, "", null));
-            all.add(node.equals("node2") ? new Finding("old.vip", node, Status.BLOCKING, "192.168.1.200",
-                    Problem.blocking(ProblemCode.PREFLIGHT_OLD_VIP, Map.of("node", node, "found", "192.168.1.200", "required", "-"))).with(offers)
-                    : new Finding("old.vip", node, Status.OK, "-", null));
+            all.add(
+                    node.equals("node2")
+                            ? new Finding(
+                                            "old.vip",
+                                            node,
+                                            Status.BLOCKING,
+                                            "192.168.1.200",
+                                            Problem.blocking(
+                                                    ProblemCode.PREFLIGHT_OLD_VIP,
+                                                    Map.of("node", node, "found", "192.168.1.200", "required", "-")))
+                                    .with(offers)
+                            : new Finding("old.vip", node, Status.OK, "-", null));
         }
-        all.add(new Finding("net.fw", "node2", Status.SHOULD_FIX, "ufw", Problem.warning(ProblemCode.PREFLIGHT_FIREWALL, Map.of("node", "node2", "found", "ufw", "required", "8472/udp")))
-                .with(List.of(new Offer(Mend.FIREWALL, "node2", List.of("ufw prepend allow from 10.42.0.0/16 comment Hearth", "ufw prepend allow from 10.43.0.0/16 comment Hearth",
-                        "ufw prepend allow from 192.168.1.0/24 to any port 6443 proto tcp comment Hearth", "ufw prepend allow from 192.168.1.11 to any port 2379:2380 proto tcp comment Hearth",
-                        "ufw prepend allow from 192.168.1.11 to any port 8472 proto udp comment Hearth")))));
-        all.add(new Finding("ip.vip.free", "", Status.BLOCKING, "192.168.1.200 dc:a6:32:00:05:0c",
-                Problem.blocking(ProblemCode.PREFLIGHT_VIP_TAKEN, Map.of("node", "", "found", "192.168.1.200 dc:a6:32:00:05:0c", "required", "-"))).with(offers));
+        all.add(new Finding(
+                        "net.fw",
+                        "node2",
+                        Status.SHOULD_FIX,
+                        "ufw",
+                        Problem.warning(
+                                ProblemCode.PREFLIGHT_FIREWALL,
+                                Map.of("node", "node2", "found", "ufw", "required", "8472/udp")))
+                .with(List.of(new Offer(
+                        Mend.FIREWALL,
+                        "node2",
+                        List.of(
+                                "ufw prepend allow from 10.42.0.0/16 comment Hearth",
+                                "ufw prepend allow from 10.43.0.0/16 comment Hearth",
+                                "ufw prepend allow from 192.168.1.0/24 to any port 6443 proto tcp comment Hearth",
+                                "ufw prepend allow from 192.168.1.11 to any port 2379:2380 proto tcp comment Hearth",
+                                "ufw prepend allow from 192.168.1.11 to any port 8472 proto udp comment Hearth")))));
+        all.add(new Finding(
+                        "ip.vip.free",
+                        "",
+                        Status.BLOCKING,
+                        "192.168.1.200 dc:a6:32:00:05:0c",
+                        Problem.blocking(
+                                ProblemCode.PREFLIGHT_VIP_TAKEN,
+                                Map.of("node", "", "found", "192.168.1.200 dc:a6:32:00:05:0c", "required", "-")))
+                .with(offers));
         bench.preflight = spec -> new Report(Samples.NOW, all);
         return bench;
     }
 
     private static boolean stops(TestWindow window) {
-        return Ui.get(() -> !window.session.wizard().page(PageId.NODES).problems().getValue().isEmpty());
+        return Ui.get(() -> !window.session
+                .wizard()
+                .page(PageId.NODES)
+                .problems()
+                .getValue()
+                .isEmpty());
     }
 
     private static Set<String> mended(TestWindow window) {

@@ -28,9 +28,16 @@ import org.junit.jupiter.api.Test;
 
 /** A node for a cluster that was opened again: the passwords of the session that built it are gone. */
 class MissingSecretsTest {
-    private static final Problem SUDO = Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
+    private static final Problem SUDO =
+            Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
     private final FakeWorkbench bench = new FakeWorkbench();
-    private final PageContext context = new PageContext(bench, new DraftModel(bench::check, Samples.draft()), Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW);
+    private final PageContext context = new PageContext(
+            bench,
+            new DraftModel(bench::check, Samples.draft()),
+            Texts.in(Locale.ENGLISH),
+            Runnable::run,
+            Runnable::run,
+            () -> Samples.NOW);
     private final NodesViewModel main = new NodesViewModel(context);
     private final GrowthViewModel growth = new GrowthViewModel(context, main, main::field);
     private final List<Prepared> started = new ArrayList<>();
@@ -41,7 +48,9 @@ class MissingSecretsTest {
     }
 
     private List<String> asked() {
-        return growth.missing().fieldsProperty().getValue().stream().map(field -> field.field().path()).toList();
+        return growth.missing().fieldsProperty().getValue().stream()
+                .map(field -> field.field().path())
+                .toList();
     }
 
     private void type(String text) {
@@ -50,14 +59,34 @@ class MissingSecretsTest {
 
     @Test
     void thePasswordOfTheOthersIsAskedForInTheChecks() {
-        bench.preflight = spec -> new Report(Samples.NOW, spec.nodes().stream()
-                .map(node -> new Finding("ssh", node.name(), bench.secrets.containsKey(SecretRef.sudoPassword(node.name())) ? Status.OK : Status.BLOCKING, "",
-                        bench.secrets.containsKey(SecretRef.sudoPassword(node.name())) ? null : SUDO)).toList());
+        bench.preflight = spec -> new Report(
+                Samples.NOW,
+                spec.nodes().stream()
+                        .map(node -> new Finding(
+                                "ssh",
+                                node.name(),
+                                bench.secrets.containsKey(SecretRef.sudoPassword(node.name()))
+                                        ? Status.OK
+                                        : Status.BLOCKING,
+                                "",
+                                bench.secrets.containsKey(SecretRef.sudoPassword(node.name())) ? null : SUDO))
+                        .toList());
         growth.nodes().field("nodes.ssh.sudo-password").textProperty().set("of node4 alone");
         growth.next();
-        assertEquals(List.of("node1", "node2", "node3"), growth.nodes().preflight().open().stream().map(Finding::node).toList(), "the look at them would be refused later");
+        assertEquals(
+                List.of("node1", "node2", "node3"),
+                growth.nodes().preflight().open().stream().map(Finding::node).toList(),
+                "the look at them would be refused later");
         assertEquals(List.of("ssh.sudo-password"), asked());
-        assertEquals(Optional.of(ProblemCode.SUDO_PASSWORD_MISSING), growth.missing().fieldsProperty().getValue().getFirst().problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.SUDO_PASSWORD_MISSING),
+                growth.missing()
+                        .fieldsProperty()
+                        .getValue()
+                        .getFirst()
+                        .problemProperty()
+                        .get()
+                        .map(Problem::code));
         growth.next();
         assertEquals(Step.CHECKS, growth.stepProperty().getValue());
         type("of all");
@@ -84,7 +113,10 @@ class MissingSecretsTest {
         bench.shut = Optional.empty();
         growth.next();
         assertFalse(growth.missing().lacking());
-        assertEquals(List.of(ProblemCode.OTHERS_WOULD_CHANGE), growth.problemsProperty().getValue().stream().map(Problem::code).toList(), "it is seen now");
+        assertEquals(
+                List.of(ProblemCode.OTHERS_WOULD_CHANGE),
+                growth.problemsProperty().getValue().stream().map(Problem::code).toList(),
+                "it is seen now");
         assertEquals(List.of(), started);
     }
 }

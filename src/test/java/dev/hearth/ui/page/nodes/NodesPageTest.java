@@ -27,8 +27,12 @@ class NodesPageTest {
         double before = leftOfTheEditor(stage);
         check(stage);
         assertEquals(before, leftOfTheEditor(stage));
-        assertEquals(List.of("All nodes are ready: 7 checks, nothing in the way.", "6 checks are fine"),
-                Ui.get(() -> stage.getScene().getRoot().lookupAll(".label").stream().map(label -> ((Labeled) label).getText()).filter(text -> text.contains(" checks")).toList()));
+        assertEquals(
+                List.of("All nodes are ready: 7 checks, nothing in the way.", "6 checks are fine"),
+                Ui.get(() -> stage.getScene().getRoot().lookupAll(".label").stream()
+                        .map(label -> ((Labeled) label).getText())
+                        .filter(text -> text.contains(" checks"))
+                        .toList()));
         Ui.run(stage::close);
     }
 
@@ -66,6 +70,7 @@ class NodesPageTest {
     }
 
     private static double leftOfTheEditor(Stage stage) {
-        return Ui.get(() -> stage.getScene().lookup("#test-connection").localToScene(0, 0).getX());
+        return Ui.get(() ->
+                stage.getScene().lookup("#test-connection").localToScene(0, 0).getX());
     }
 }

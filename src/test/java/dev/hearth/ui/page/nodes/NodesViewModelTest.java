@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.ClusterDraft.Ssh;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.Ssh;
 import dev.hearth.domain.cluster.Decisions;
 import dev.hearth.domain.net.Ipv4;
 import dev.hearth.domain.problem.Problem;
@@ -15,9 +15,9 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.run.RunState;
+import dev.hearth.port.Preflight;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Status;
-import dev.hearth.port.Preflight;
 import dev.hearth.text.Texts;
 import dev.hearth.ui.draft.Autosave;
 import dev.hearth.ui.draft.DraftModel;
@@ -42,8 +42,8 @@ class NodesViewModelTest {
 
     private final FakeWorkbench bench = new FakeWorkbench();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final NodesViewModel nodes =
-            new NodesViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
+    private final NodesViewModel nodes = new NodesViewModel(
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
 
     @BeforeEach
     void open() {
@@ -60,8 +60,12 @@ class NodesViewModelTest {
         nodes.field("nodes.ssh.user").textProperty().set("pi");
         nodes.field("nodes.ssh.jump").textProperty().set("gate@10.0.0.1:2222");
         nodes.field("nodes.ssh.login").textProperty().set("password");
-        assertEquals(new Ssh("pi", "", "password", "", "", "gate@10.0.0.1:2222"), draft.get().nodes().get(1).ssh());
-        assertEquals("gate@10.0.0.1:2222", draft.spec().orElseThrow().nodes().get(1).access().jump().destination());
+        assertEquals(
+                new Ssh("pi", "", "password", "", "", "gate@10.0.0.1:2222"),
+                draft.get().nodes().get(1).ssh());
+        assertEquals(
+                "gate@10.0.0.1:2222",
+                draft.spec().orElseThrow().nodes().get(1).access().jump().destination());
         assertEquals("admin", draft.spec().orElseThrow().nodes().get(0).access().user());
     }
 
@@ -82,12 +86,16 @@ class NodesViewModelTest {
         assertEquals(whole, draft.get());
         nodes.select(1);
         assertTrue(nodes.own().getValue());
-        assertEquals("raspberry", nodes.field("nodes.ssh.sudo-password").textProperty().get());
+        assertEquals(
+                "raspberry",
+                nodes.field("nodes.ssh.sudo-password").textProperty().get());
         nodes.useOwn(false);
         assertEquals("", nodes.field("nodes.ssh.sudo-password").textProperty().get());
         nodes.history().undo();
         assertTrue(nodes.own().getValue());
-        assertEquals("raspberry", nodes.field("nodes.ssh.sudo-password").textProperty().get());
+        assertEquals(
+                "raspberry",
+                nodes.field("nodes.ssh.sudo-password").textProperty().get());
         nodes.select(0);
         assertFalse(nodes.own().getValue());
     }
@@ -107,7 +115,10 @@ class NodesViewModelTest {
         nodes.history().undo();
         assertEquals(now, draft.get());
         assertEquals("node3", nodes.field("nodes.name").textProperty().get());
-        assertEquals("raspberry", nodes.field("nodes.ssh.sudo-password").textProperty().get(), "it stays with its node");
+        assertEquals(
+                "raspberry",
+                nodes.field("nodes.ssh.sudo-password").textProperty().get(),
+                "it stays with its node");
     }
 
     @Test
@@ -135,11 +146,15 @@ class NodesViewModelTest {
 
     @Test
     void aNodeIsTestedHoweverLittleOfTheRestIsThere() {
-        draft.set(ClusterDraft.empty().withSsh(new Ssh("admin", "", "", "", "none", "")).withNodes(List.of(Samples.node("node1", "192.168.1.11")))
+        draft.set(ClusterDraft.empty()
+                .withSsh(new Ssh("admin", "", "", "", "none", ""))
+                .withNodes(List.of(Samples.node("node1", "192.168.1.11")))
                 .withPlatform(ClusterDraft.Platform.empty().withScope("castle")));
         nodes.select(0);
         nodes.test();
-        assertEquals(Connection.State.CONNECTED, nodes.connections().of(draft.get().nodes().getFirst()).state());
+        assertEquals(
+                Connection.State.CONNECTED,
+                nodes.connections().of(draft.get().nodes().getFirst()).state());
     }
 
     @Test
@@ -153,7 +168,9 @@ class NodesViewModelTest {
         assertFalse(bench.secrets.containsValue(Secret.of("canary-own")));
         nodes.useOwn(true);
         assertEquals("pi", draft.get().nodes().get(1).ssh().user());
-        assertEquals("canary-own", nodes.field("nodes.ssh.sudo-password").textProperty().get());
+        assertEquals(
+                "canary-own",
+                nodes.field("nodes.ssh.sudo-password").textProperty().get());
         nodes.select(0);
         assertFalse(nodes.own().getValue());
         assertEquals("", nodes.field("nodes.ssh.sudo-password").textProperty().get());
@@ -211,7 +228,8 @@ class NodesViewModelTest {
         "SSH_JUMP_REFUSED, ssh.jump",
     })
     void whatKeepsHearthOutIsToldAtItsField(ProblemCode code, String key) {
-        bench.hosts.problems.put(ADDRESS, Problem.blocking(code, Map.of("host", ADDRESS, "port", "22", "path", "/k", "user", "admin")));
+        bench.hosts.problems.put(
+                ADDRESS, Problem.blocking(code, Map.of("host", ADDRESS, "port", "22", "path", "/k", "user", "admin")));
         ClusterDraft before = draft.get();
         nodes.test();
         FieldModel field = nodes.field(key);
@@ -229,8 +247,12 @@ class NodesViewModelTest {
         nodes.field("nodes.ssh.login").textProperty().set("password");
         nodes.field("nodes.ssh.password").textProperty().set("wrong");
         nodes.test();
-        assertEquals(Optional.of(ProblemCode.SSH_AUTH_FAILED), nodes.field("nodes.ssh.password").problemProperty().get().map(Problem::code));
-        assertEquals(Optional.of(ProblemCode.SSH_AUTH_FAILED), nodes.field("ssh.user").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.SSH_AUTH_FAILED),
+                nodes.field("nodes.ssh.password").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.SSH_AUTH_FAILED),
+                nodes.field("ssh.user").problemProperty().get().map(Problem::code));
         assertEquals(Optional.empty(), nodes.field("ssh.key").problemProperty().get());
     }
 
@@ -240,11 +262,16 @@ class NodesViewModelTest {
         bench.hosts.changed.add(ADDRESS);
         nodes.test();
         nodes.keys().questionProperty().get().orElseThrow().answer().accept(false);
-        assertEquals(Optional.of(ProblemCode.SSH_HOST_KEY_CHANGED), nodes.field("nodes.host").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.SSH_HOST_KEY_CHANGED),
+                nodes.field("nodes.host").problemProperty().get().map(Problem::code));
         nodes.test();
         nodes.keys().questionProperty().get().orElseThrow().answer().accept(true);
-        assertEquals(Connection.State.CONNECTED, nodes.connections().of(draft.get().nodes().get(1)).state());
-        assertEquals(Optional.empty(), nodes.field("nodes.host").problemProperty().get());
+        assertEquals(
+                Connection.State.CONNECTED,
+                nodes.connections().of(draft.get().nodes().get(1)).state());
+        assertEquals(
+                Optional.empty(), nodes.field("nodes.host").problemProperty().get());
     }
 
     @Test
@@ -252,24 +279,42 @@ class NodesViewModelTest {
         nodes.field("ssh.jump").textProperty().set("gate@10.0.0.1");
         nodes.test();
         var question = nodes.keys().questionProperty().get().orElseThrow();
-        assertEquals(List.of("10.0.0.1"), question.keys().stream().map(key -> key.access().host()).toList());
+        assertEquals(
+                List.of("10.0.0.1"),
+                question.keys().stream().map(key -> key.access().host()).toList());
         question.answer().accept(true);
         assertTrue(bench.hosts.pinned.contains("10.0.0.1"));
-        assertEquals(Connection.State.CONNECTED, nodes.connections().of(draft.get().nodes().get(1)).state());
-        bench.hosts.problems.put(ADDRESS, Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "10.0.0.1", "port", "22")));
+        assertEquals(
+                Connection.State.CONNECTED,
+                nodes.connections().of(draft.get().nodes().get(1)).state());
+        bench.hosts.problems.put(
+                ADDRESS, Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "10.0.0.1", "port", "22")));
         nodes.test();
-        assertEquals(Optional.of(ProblemCode.SSH_UNREACHABLE), nodes.field("ssh.jump").problemProperty().get().map(Problem::code));
-        assertEquals(Optional.empty(), nodes.field("nodes.host").problemProperty().get());
+        assertEquals(
+                Optional.of(ProblemCode.SSH_UNREACHABLE),
+                nodes.field("ssh.jump").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.empty(), nodes.field("nodes.host").problemProperty().get());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"missing", "denied", "folder", "empty", "public", "certificate", "token", "lock", "dsa", "format"})
+    @ValueSource(
+            strings = {"missing", "denied", "folder", "empty", "public", "certificate", "token", "lock", "dsa", "format"
+            })
     void aKeyFileIsLookedAtWhenItsFieldIsLeft(String wrong) {
-        bench.hosts.problems.put("/k", Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, Map.of("path", "/k", "code", wrong)));
+        bench.hosts.problems.put(
+                "/k", Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, Map.of("path", "/k", "code", wrong)));
         nodes.field("ssh.key").textProperty().set("/k");
         assertEquals(Optional.empty(), nodes.field("ssh.key").problemProperty().get());
         nodes.field("ssh.key").show();
-        assertEquals(wrong, nodes.field("ssh.key").problemProperty().get().orElseThrow().args().get("code"));
+        assertEquals(
+                wrong,
+                nodes.field("ssh.key")
+                        .problemProperty()
+                        .get()
+                        .orElseThrow()
+                        .args()
+                        .get("code"));
         nodes.field("ssh.key").textProperty().set("/good");
         nodes.field("ssh.key").show();
         assertEquals(Optional.empty(), nodes.field("ssh.key").problemProperty().get());
@@ -287,7 +332,13 @@ class NodesViewModelTest {
     /** One question, wherever it is asked: the map's tick answers the checks', and the other way round. */
     @Test
     void whoeverIsTheUsersOnTheMapIsAcceptedByTheChecks() {
-        Finding taken = new Finding("ip.vip.free", "", Status.SHOULD_FIX, "x", Problem.warning(ProblemCode.PREFLIGHT_VIP_TAKEN, Map.of("found", "x")), List.of(),
+        Finding taken = new Finding(
+                "ip.vip.free",
+                "",
+                Status.SHOULD_FIX,
+                "x",
+                Problem.warning(ProblemCode.PREFLIGHT_VIP_TAKEN, Map.of("found", "x")),
+                List.of(),
                 List.of(Ipv4.of("192.168.1.200")));
         bench.preflight = spec -> new Preflight.Report(Samples.NOW, List.of(taken));
         nodes.check(() -> {});
@@ -301,23 +352,46 @@ class NodesViewModelTest {
 
     @Test
     void findingsAreToldAtTheFieldsTheyAreAbout() {
-        bench.preflight = spec -> new Preflight.Report(Samples.NOW, List.of(
-                finding("ip.vip.free", "", ProblemCode.PREFLIGHT_VIP_TAKEN),
-                finding("id.hostname", "node2", ProblemCode.PREFLIGHT_HOSTNAME_TWICE),
-                finding("id.machineid", "node2", ProblemCode.PREFLIGHT_MACHINE_ID_TWICE),
-                finding("ssh", "node1", ProblemCode.SUDO_PASSWORD_WRONG),
-                finding("res.mem", "node3", ProblemCode.PREFLIGHT_MEMORY)));
-        FieldModel vip = FieldModel.at(draft, "network.vip", some -> some.network().vip(), (some, text) -> some.withNetwork(
-                new ClusterDraft.Network(some.network().subnet(), some.network().gateway(), "", "", text, some.network().pool(), "", "")));
+        bench.preflight = spec -> new Preflight.Report(
+                Samples.NOW,
+                List.of(
+                        finding("ip.vip.free", "", ProblemCode.PREFLIGHT_VIP_TAKEN),
+                        finding("id.hostname", "node2", ProblemCode.PREFLIGHT_HOSTNAME_TWICE),
+                        finding("id.machineid", "node2", ProblemCode.PREFLIGHT_MACHINE_ID_TWICE),
+                        finding("ssh", "node1", ProblemCode.SUDO_PASSWORD_WRONG),
+                        finding("res.mem", "node3", ProblemCode.PREFLIGHT_MEMORY)));
+        FieldModel vip = FieldModel.at(
+                draft,
+                "network.vip",
+                some -> some.network().vip(),
+                (some, text) -> some.withNetwork(new ClusterDraft.Network(
+                        some.network().subnet(),
+                        some.network().gateway(),
+                        "",
+                        "",
+                        text,
+                        some.network().pool(),
+                        "",
+                        "")));
         nodes.check(() -> {});
-        assertEquals(Optional.of(ProblemCode.PREFLIGHT_VIP_TAKEN), vip.problemProperty().get().map(Problem::code));
-        assertEquals(Optional.of(ProblemCode.PREFLIGHT_HOSTNAME_TWICE), nodes.field("nodes.host").problemProperty().get().map(Problem::code));
-        assertEquals(Optional.of(ProblemCode.SUDO_PASSWORD_WRONG), nodes.field("ssh.sudo-password").problemProperty().get().map(Problem::code));
-        assertEquals(List.of("checks", "nodes[1].host", "nodes[1].host", "ssh.sudo-password", "checks"),
-                nodes.problems().getValue().stream().map(problem -> problem.field().path()).toList());
+        assertEquals(
+                Optional.of(ProblemCode.PREFLIGHT_VIP_TAKEN),
+                vip.problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.PREFLIGHT_HOSTNAME_TWICE),
+                nodes.field("nodes.host").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.SUDO_PASSWORD_WRONG),
+                nodes.field("ssh.sudo-password").problemProperty().get().map(Problem::code));
+        assertEquals(
+                List.of("checks", "nodes[1].host", "nodes[1].host", "ssh.sudo-password", "checks"),
+                nodes.problems().getValue().stream()
+                        .map(problem -> problem.field().path())
+                        .toList());
         vip.textProperty().set("192.168.1.230");
         assertEquals(Optional.empty(), vip.problemProperty().get());
-        assertEquals(Optional.empty(), nodes.field("nodes.host").problemProperty().get());
+        assertEquals(
+                Optional.empty(), nodes.field("nodes.host").problemProperty().get());
     }
 
     @Test
@@ -341,16 +415,36 @@ class NodesViewModelTest {
         var healthy = new PreflightViewModel.Group("res.mem", all);
         assertEquals(List.of(all), healthy.together(Decisions.NONE));
         assertTrue(healthy.hides());
-        Finding low = new Finding("res.mem", "node2", Status.SHOULD_FIX, "1.0 GiB", Problem.warning(ProblemCode.PREFLIGHT_MEMORY, Map.of("node", "node2", "found", "1.0 GiB")));
-        Finding lower = new Finding("res.mem", "node3", Status.SHOULD_FIX, "0.5 GiB", Problem.warning(ProblemCode.PREFLIGHT_MEMORY, Map.of("node", "node3", "found", "0.5 GiB")));
+        Finding low = new Finding(
+                "res.mem",
+                "node2",
+                Status.SHOULD_FIX,
+                "1.0 GiB",
+                Problem.warning(ProblemCode.PREFLIGHT_MEMORY, Map.of("node", "node2", "found", "1.0 GiB")));
+        Finding lower = new Finding(
+                "res.mem",
+                "node3",
+                Status.SHOULD_FIX,
+                "0.5 GiB",
+                Problem.warning(ProblemCode.PREFLIGHT_MEMORY, Map.of("node", "node3", "found", "0.5 GiB")));
         var mixed = new PreflightViewModel.Group("res.mem", List.of(all.getFirst(), low, lower));
         assertEquals(List.of(List.of(low), List.of(lower), List.of(all.getFirst())), mixed.together(Decisions.NONE));
-        var same = new PreflightViewModel.Group("res.mem", List.of(low, new Finding("res.mem", "node3", Status.SHOULD_FIX, "1.0 GiB", low.problem())));
+        var same = new PreflightViewModel.Group(
+                "res.mem", List.of(low, new Finding("res.mem", "node3", Status.SHOULD_FIX, "1.0 GiB", low.problem())));
         assertEquals(1, same.together(Decisions.NONE).size());
-        assertEquals(2, same.together(Decisions.NONE.accept(List.of("node3/res.mem"), true)).size(), "one is accepted, the other is not");
+        assertEquals(
+                2,
+                same.together(Decisions.NONE.accept(List.of("node3/res.mem"), true))
+                        .size(),
+                "one is accepted, the other is not");
         assertEquals(List.of(List.of(low, lower)), mixed.alike());
         assertFalse(mixed.hides());
-        assertEquals("node2, node3", PreflightViewModel.joined(List.of(low, lower)).orElseThrow().args().get("node"));
+        assertEquals(
+                "node2, node3",
+                PreflightViewModel.joined(List.of(low, lower))
+                        .orElseThrow()
+                        .args()
+                        .get("node"));
     }
 
     private static Finding fine(String node, String found) {
@@ -358,6 +452,11 @@ class NodesViewModelTest {
     }
 
     private static Finding finding(String check, String node, ProblemCode code) {
-        return new Finding(check, node, Status.BLOCKING, "x", Problem.blocking(code, Map.of("node", node, "found", "x", "user", "admin")));
+        return new Finding(
+                check,
+                node,
+                Status.BLOCKING,
+                "x",
+                Problem.blocking(code, Map.of("node", node, "found", "x", "user", "admin")));
     }
 }

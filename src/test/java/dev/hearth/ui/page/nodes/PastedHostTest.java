@@ -21,8 +21,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(HeadlessToolkit.class)
 class PastedHostTest {
-    private final TestWindow window = Ui.get(() -> TestWindow.on(new FakeWorkbench()).in(Theme.LIGHT));
-    private final Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+    private final TestWindow window =
+            Ui.get(() -> TestWindow.on(new FakeWorkbench()).in(Theme.LIGHT));
+    private final Stage stage =
+            Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
 
     /** As the field's own menu does, too. */
     private void paste(String text) {
@@ -44,12 +46,20 @@ class PastedHostTest {
         });
         Screenshots.settle(stage);
         paste("192.168.1.77\n");
-        assertEquals("192.168.1.77", Ui.get(() -> window.session.draft().get().nodes().getFirst().host()));
+        assertEquals(
+                "192.168.1.77",
+                Ui.get(() -> window.session.draft().get().nodes().getFirst().host()));
         for (String machines : new String[] {"ann@192.168.1.41:2222", "192.168.1.41\n192.168.1.42\n"}) {
             paste(machines);
-            assertEquals(true, Ui.get(() -> window.session.nodes().hosts().openProperty().getValue()));
-            assertEquals(machines, Ui.get(() -> window.session.nodes().hosts().pastedProperty().get()));
-            assertEquals("192.168.1.77", Ui.get(() -> window.session.draft().get().nodes().getFirst().host()));
+            assertEquals(
+                    true,
+                    Ui.get(() -> window.session.nodes().hosts().openProperty().getValue()));
+            assertEquals(
+                    machines,
+                    Ui.get(() -> window.session.nodes().hosts().pastedProperty().get()));
+            assertEquals(
+                    "192.168.1.77",
+                    Ui.get(() -> window.session.draft().get().nodes().getFirst().host()));
             Ui.run(() -> window.session.nodes().hosts().close());
         }
     }

@@ -29,10 +29,15 @@ class SshRowsTest {
         FakeWorkbench bench = new FakeWorkbench();
         List.of("192.168.1.11", "192.168.1.12", "192.168.1.13").forEach(host -> {
             bench.hosts.pinned.add(host);
-            bench.hosts.problems.put(host, Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", host, "user", "admin", "code", "unasked")));
+            bench.hosts.problems.put(
+                    host,
+                    Problem.blocking(
+                            ProblemCode.SUDO_PASSWORD_MISSING,
+                            Map.of("host", host, "user", "admin", "code", "unasked")));
         });
         TestWindow window = Ui.get(() -> TestWindow.on(bench).in(Theme.LIGHT));
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Stage stage = Ui.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Ui.run(() -> {
             window.session.begin(Samples.draft());
             window.session.wizard().next();
@@ -42,7 +47,10 @@ class SshRowsTest {
         assertEquals("ssh-sudo-none", focusedAt(window, stage, told(window)));
         Node choice = stage.getScene().getFocusOwner();
         Node page = stage.getScene().lookup(".h-page");
-        assertTrue(Ui.get(() -> page.localToScene(page.getLayoutBounds()).contains(choice.localToScene(choice.getLayoutBounds()))), "it is scrolled to");
+        assertTrue(
+                Ui.get(() -> page.localToScene(page.getLayoutBounds())
+                        .contains(choice.localToScene(choice.getLayoutBounds()))),
+                "it is scrolled to");
         Screenshots.write(stage.getScene(), "nodes-sudo-asks", Theme.LIGHT);
 
         Ui.run(() -> {
@@ -55,7 +63,8 @@ class SshRowsTest {
     }
 
     private static Field told(TestWindow window) {
-        return Ui.get(() -> window.session.draft().toldProperty().get().getLast().field());
+        return Ui.get(
+                () -> window.session.draft().toldProperty().get().getLast().field());
     }
 
     private static String focusedAt(TestWindow window, Stage stage, Field field) {

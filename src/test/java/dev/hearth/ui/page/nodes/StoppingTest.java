@@ -28,8 +28,13 @@ class StoppingTest {
     private final FakeWorkbench bench = new FakeWorkbench();
     private final BlockingQueue<Runnable> ui = new LinkedBlockingQueue<>();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final NodesViewModel nodes = new NodesViewModel(
-            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), ui::add, task -> Thread.ofVirtual().start(task), () -> Samples.NOW));
+    private final NodesViewModel nodes = new NodesViewModel(new PageContext(
+            bench,
+            draft,
+            Texts.in(Locale.ENGLISH),
+            ui::add,
+            task -> Thread.ofVirtual().start(task),
+            () -> Samples.NOW));
     private final CountDownLatch begun = new CountDownLatch(1);
     private final CountDownLatch interrupted = new CountDownLatch(1);
 
@@ -46,7 +51,9 @@ class StoppingTest {
         nodes.check(() -> {});
         await(begun);
         assertTrue(nodes.stop());
-        assertEquals(PreflightViewModel.Phase.NOT_RUN, nodes.preflight().stateProperty().get().phase());
+        assertEquals(
+                PreflightViewModel.Phase.NOT_RUN,
+                nodes.preflight().stateProperty().get().phase());
         assertTrue(interrupted.await(10, TimeUnit.SECONDS));
         assertFalse(nodes.stop());
     }
@@ -59,14 +66,32 @@ class StoppingTest {
         bench.preflight = spec -> forever();
         nodes.check(() -> {});
         await(begun);
-        assertEquals(PreflightViewModel.Phase.RUNNING, nodes.preflight().stateProperty().get().phase());
+        assertEquals(
+                PreflightViewModel.Phase.RUNNING,
+                nodes.preflight().stateProperty().get().phase());
         nodes.stop();
         assertTrue(nodes.preflight().current());
-        assertEquals(Samples.findings().findings().size(), nodes.preflight().stateProperty().get().report().orElseThrow().findings().size());
+        assertEquals(
+                Samples.findings().findings().size(),
+                nodes.preflight()
+                        .stateProperty()
+                        .get()
+                        .report()
+                        .orElseThrow()
+                        .findings()
+                        .size());
         bench.preflight = spec -> new Preflight.Report(Samples.NOW, List.of());
         nodes.check(() -> {});
         settle(PreflightViewModel.Phase.RAN);
-        assertEquals(0, nodes.preflight().stateProperty().get().report().orElseThrow().findings().size());
+        assertEquals(
+                0,
+                nodes.preflight()
+                        .stateProperty()
+                        .get()
+                        .report()
+                        .orElseThrow()
+                        .findings()
+                        .size());
     }
 
     @Test

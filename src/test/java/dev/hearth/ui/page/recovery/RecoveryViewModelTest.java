@@ -35,8 +35,8 @@ class RecoveryViewModelTest {
     private static final String GOOD = "lantern-orbit-mussel-thirteen";
     private final FakeWorkbench bench = new FakeWorkbench();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final RecoveryViewModel page =
-            new RecoveryViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
+    private final RecoveryViewModel page = new RecoveryViewModel(
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
 
     @BeforeEach
     void open() {
@@ -50,7 +50,9 @@ class RecoveryViewModelTest {
     }
 
     private List<String> problems() {
-        return page.problems().getValue().stream().map(problem -> problem.field().path() + " " + problem.code()).toList();
+        return page.problems().getValue().stream()
+                .map(problem -> problem.field().path() + " " + problem.code())
+                .toList();
     }
 
     @Test
@@ -73,7 +75,9 @@ class RecoveryViewModelTest {
         assertFalse(page.problems().getValue().getFirst().blocks());
         assertTrue(page.field("recovery.kept-at").problemProperty().get().isEmpty(), "nobody has been there yet");
         page.showProblems();
-        assertEquals(Optional.of(ProblemCode.KIT_KEPT_NOWHERE), page.field("recovery.kept-at").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.KIT_KEPT_NOWHERE),
+                page.field("recovery.kept-at").problemProperty().get().map(Problem::code));
         type("recovery.kept-at", "safe at the bank");
         assertEquals(List.of(), problems());
         assertTrue(page.field("recovery.kept-at").problemProperty().get().isEmpty());
@@ -86,9 +90,12 @@ class RecoveryViewModelTest {
     void aDifferenceIsSaidAtTheRepetitionAndGoesWithIt() {
         type("recovery.passphrase", GOOD);
         type("recovery.repeat", "lantern");
-        assertTrue(page.field("recovery.repeat").problemProperty().get().isEmpty(), "while it is typed nothing is said");
+        assertTrue(
+                page.field("recovery.repeat").problemProperty().get().isEmpty(), "while it is typed nothing is said");
         page.field("recovery.repeat").show();
-        assertEquals(Optional.of(ProblemCode.PASSPHRASE_DIFFERS), page.field("recovery.repeat").problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.PASSPHRASE_DIFFERS),
+                page.field("recovery.repeat").problemProperty().get().map(Problem::code));
         type("recovery.repeat", GOOD);
         assertTrue(page.field("recovery.repeat").problemProperty().get().isEmpty());
     }
@@ -140,7 +147,9 @@ class RecoveryViewModelTest {
     }
 
     private void ran(Event.Outcome outcome) {
-        draft.ranProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true)).on(new Entry(1, Samples.NOW, new Event.RunEnded(outcome, Duration.ZERO)))));
+        draft.ranProperty()
+                .set(Optional.of(RunState.of(Plan.of(List.of(), true))
+                        .on(new Entry(1, Samples.NOW, new Event.RunEnded(outcome, Duration.ZERO)))));
     }
 
     private KitSight.Phase sight() {
@@ -163,7 +172,9 @@ class RecoveryViewModelTest {
         assertEquals(List.of(), problems(), "what was said was of another passphrase");
         page.field("recovery.passphrase").show();
         assertEquals(KitSight.Phase.OPEN, sight());
-        assertEquals(List.of("sealing-keys.yaml", "server-token"), List.copyOf(page.sightProperty().getValue().files()));
+        assertEquals(
+                List.of("sealing-keys.yaml", "server-token"),
+                List.copyOf(page.sightProperty().getValue().files()));
         page.field("recovery.passphrase").show();
         assertEquals(2, bench.kits.opened, "the same is not opened again");
     }

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 /** A bootstrap that was cut off: what is left of it, found by looking at the nodes. */
 class ContinuedTest {
     private final PracticeWorkbench bench = PracticeWorkbench.begin(new LeapClock());
-    private final ClusterDraft first = bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane"));
+    private final ClusterDraft first =
+            bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane"));
     private final DraftModel draft = new DraftModel(bench::check, first);
 
     @AfterEach
@@ -41,7 +42,8 @@ class ContinuedTest {
 
     @Test
     void whatIsLeftIsCounted() throws Exception {
-        assertEquals("Build cluster on 3 nodes", looked().primaryText().getValue().replace("_", ""));
+        assertEquals(
+                "Build cluster on 3 nodes", looked().primaryText().getValue().replace("_", ""));
         cutOff();
         String left = looked().primaryText().getValue().replace("_", "");
         assertTrue(left.matches("Continue: [0-9]+ changes left"), left);
@@ -52,11 +54,15 @@ class ContinuedTest {
     @Test
     void onlyAMachineThatIsNewToItIsChecked() throws Exception {
         pin();
-        List<Preflight.Finding> open = bench.preflight().inspect(draft.spec().orElseThrow()).open(Decisions.NONE);
+        List<Preflight.Finding> open =
+                bench.preflight().inspect(draft.spec().orElseThrow()).open(Decisions.NONE);
         assertTrue(unchecked());
         cutOff();
         assertFalse(unchecked(), "two of the machines have no k3s yet, and are those that were checked");
-        assertEquals(open, bench.preflight().inspect(draft.spec().orElseThrow()).open(Decisions.NONE), "whoever checks them all the same finds nothing else");
+        assertEquals(
+                open,
+                bench.preflight().inspect(draft.spec().orElseThrow()).open(Decisions.NONE),
+                "whoever checks them all the same finds nothing else");
         replace();
         assertTrue(unchecked(), "another machine has its name");
         draft.set(first);
@@ -84,16 +90,24 @@ class ContinuedTest {
     private void cutOff() throws Exception {
         pin();
         CompletableFuture<Running> handle = new CompletableFuture<>();
-        handle.complete(bench.start(bench.prepare(draft.spec().orElseThrow()), Event.Mode.APPLY, entry -> {
-            if (entry.event() instanceof Event.StepDone done && done.step().value().equals("cluster/start-server")) {
-                handle.thenAccept(run -> run.cancel(Event.Cancel.NOW));
-            }
-        }, line -> {}));
+        handle.complete(bench.start(
+                bench.prepare(draft.spec().orElseThrow()),
+                Event.Mode.APPLY,
+                entry -> {
+                    if (entry.event() instanceof Event.StepDone done
+                            && done.step().value().equals("cluster/start-server")) {
+                        handle.thenAccept(run -> run.cancel(Event.Cancel.NOW));
+                    }
+                },
+                line -> {}));
         assertEquals(Event.Outcome.CANCELLED, handle.join().await());
     }
 
     private void finish() throws Exception {
-        assertEquals(Event.Outcome.READY, bench.start(bench.prepare(draft.spec().orElseThrow()), Event.Mode.APPLY, entry -> {}, line -> {}).await());
+        assertEquals(
+                Event.Outcome.READY,
+                bench.start(bench.prepare(draft.spec().orElseThrow()), Event.Mode.APPLY, entry -> {}, line -> {})
+                        .await());
     }
 
     private boolean unchecked() throws Exception {
@@ -102,7 +116,8 @@ class ContinuedTest {
 
     private ReviewViewModel looked() throws Exception {
         ConcurrentLinkedQueue<Runnable> ui = new ConcurrentLinkedQueue<>();
-        ReviewViewModel model = new ReviewViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), ui::add, Runnable::run, bench.clock()));
+        ReviewViewModel model = new ReviewViewModel(
+                new PageContext(bench, draft, Texts.in(Locale.ENGLISH), ui::add, Runnable::run, bench.clock()));
         model.onChecks(() -> Optional.of(Problem.blocking(ProblemCode.CHECKS_OPEN, Map.of())));
         model.entered();
         while (model.stateProperty().get().phase() != ReviewViewModel.Phase.LOOKED) {

@@ -28,9 +28,11 @@ class ExportViewModelTest {
     Path folder;
 
     private final PracticeWorkbench bench = PracticeWorkbench.begin();
-    private final ClusterDraft first = bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane"));
+    private final ClusterDraft first =
+            bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane"));
     private final DraftModel draft = new DraftModel(bench::check, first);
-    private final ExportViewModel model = new ExportViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, InstantSource.system()));
+    private final ExportViewModel model = new ExportViewModel(new PageContext(
+            bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, InstantSource.system()));
 
     @AfterEach
     void close() {
@@ -60,7 +62,9 @@ class ExportViewModelTest {
         Path file = folder.resolve("practice.sh");
         model.saveScript(file);
         model.show();
-        assertEquals(Optional.of(Files.readAllLines(file)), model.scriptProperty().getValue().answer());
+        assertEquals(
+                Optional.of(Files.readAllLines(file)),
+                model.scriptProperty().getValue().answer());
         draft.edit(now -> now.withName("other"));
         assertEquals(Optional.empty(), model.scriptProperty().getValue().answer(), "it was of another plan");
         draft.edit(now -> now.withName(""));
@@ -71,7 +75,12 @@ class ExportViewModelTest {
     @Test
     void wordsAreFoundRoundAndRound() {
         List<String> lines = List.of("one", "Install k3s", "two", "install K3S");
-        assertEquals(List.of(1, 3, 1), IntStream.of(0, 2, 4).map(from -> ExportViewModel.find(lines, " k3s ", from).orElseThrow()).boxed().toList());
+        assertEquals(
+                List.of(1, 3, 1),
+                IntStream.of(0, 2, 4)
+                        .map(from -> ExportViewModel.find(lines, " k3s ", from).orElseThrow())
+                        .boxed()
+                        .toList());
         assertEquals(OptionalInt.empty(), ExportViewModel.find(lines, "three", 0));
         assertEquals(OptionalInt.empty(), ExportViewModel.find(lines, " ", 0));
     }
@@ -80,9 +89,13 @@ class ExportViewModelTest {
     void aPlaceThatCannotBeWrittenIsAProblem() throws Exception {
         Path file = Files.createFile(folder.resolve("file")).resolve("practice.sh");
         model.saveScript(file);
-        assertEquals(Optional.of(ProblemCode.STORE_UNWRITABLE), model.stateProperty().getValue().problem().map(problem -> problem.code()));
+        assertEquals(
+                Optional.of(ProblemCode.STORE_UNWRITABLE),
+                model.stateProperty().getValue().problem().map(problem -> problem.code()));
         model.savePlan(file);
-        assertEquals(Optional.of(ProblemCode.STORE_UNWRITABLE), model.stateProperty().getValue().problem().map(problem -> problem.code()));
+        assertEquals(
+                Optional.of(ProblemCode.STORE_UNWRITABLE),
+                model.stateProperty().getValue().problem().map(problem -> problem.code()));
     }
 
     @Test

@@ -59,56 +59,107 @@ class ReviewPageTest {
 
     private ClusterDraft large() {
         ClusterDraft first = bench.firstDraft();
-        return first.withNodes(Stream.concat(first.nodes().stream(), Stream.of(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()))).toList())
+        return first.withNodes(Stream.concat(
+                                first.nodes().stream(),
+                                Stream.of(new ClusterDraft.Node(
+                                        "node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty())))
+                        .toList())
                 .withDecisions(new Decisions(Set.of(), Set.of("node2/os.cgroup")))
-                .withPlatform(first.platform().withHighAvailability("yes").withCertificates(new ClusterDraft.Certificates(
-                        "home.example.com", "", "route53", new ClusterDraft.Route53("AKIAIOSFODNN7EXAMPLE", "", ""), ClusterDraft.Rfc2136.empty())));
+                .withPlatform(first.platform()
+                        .withHighAvailability("yes")
+                        .withCertificates(new ClusterDraft.Certificates(
+                                "home.example.com",
+                                "",
+                                "route53",
+                                new ClusterDraft.Route53("AKIAIOSFODNN7EXAMPLE", "", ""),
+                                ClusterDraft.Rfc2136.empty())));
     }
 
     @Test
     void aLargePlanIsFoldedAndSearched() throws Exception {
         bench.homelab().set(Fault.NO_MEMORY_CGROUP, true);
         bench.secrets().put(SecretRef.dnsCredential(), Secret.of("practice-credential"));
-        for (NodeSpec node : Objects.requireNonNull(draft.checkedProperty().get().spec()).nodes()) {
+        for (NodeSpec node :
+                Objects.requireNonNull(draft.checkedProperty().get().spec()).nodes()) {
             bench.hosts().pin(node.access(), bench.hosts().hostKey(node.access()));
         }
         stage = Ui.get(() -> {
-            PageContext context = new PageContext(bench, draft, Texts.in(Locale.ENGLISH), UiThread.executor(), task -> Thread.ofVirtual().start(task), () -> Samples.NOW);
+            PageContext context = new PageContext(
+                    bench,
+                    draft,
+                    Texts.in(Locale.ENGLISH),
+                    UiThread.executor(),
+                    task -> Thread.ofVirtual().start(task),
+                    () -> Samples.NOW);
             model = new ReviewViewModel(context);
-            ReviewPage page = new ReviewPage(model, new ExportViewModel(context), context.texts(), context.clock(), new FakeDesktop());
+            ReviewPage page = new ReviewPage(
+                    model, new ExportViewModel(context), context.texts(), context.clock(), new FakeDesktop());
             Stage shown = Screenshots.show(Theme.LIGHT, new StackPane(page.view()), 1048, 684);
             shown.getScene().getRoot().getStyleClass().add("h-page");
             model.entered();
             return shown;
         });
-        Ui.await("all is known", () -> model.suppliesProperty().getValue().answer().isPresent());
+        Ui.await(
+                "all is known",
+                () -> model.suppliesProperty().getValue().answer().isPresent());
         Screenshots.settle(stage);
 
-        assertTrue(Ui.get(() -> node("#changes-node1").lookupAll(".h-change-row").stream().allMatch(Node::isVisible)));
+        assertTrue(Ui.get(
+                () -> node("#changes-node1").lookupAll(".h-change-row").stream().allMatch(Node::isVisible)));
         assertFalse(Ui.get(() -> seen("#changes-node2 .h-change-row")), "the others begin folded");
         assertTrue(Ui.get(() -> seen("#restarts-node2")), "that a machine restarts is never folded");
         assertFalse(Ui.get(() -> seen("#restarts-node1")));
-        assertEquals(List.of(ProblemCode.RESTART_UNCONFIRMED), Ui.get(() -> model.problems().getValue().stream().filter(Problem::blocks).map(Problem::code).toList()));
+        assertEquals(
+                List.of(ProblemCode.RESTART_UNCONFIRMED),
+                Ui.get(() -> model.problems().getValue().stream()
+                        .filter(Problem::blocks)
+                        .map(Problem::code)
+                        .toList()));
         Ui.run(() -> ((ButtonBase) node("#restart-node2")).fire());
-        assertEquals(List.of(), Ui.get(() -> model.problems().getValue().stream().filter(Problem::blocks).toList()));
+        assertEquals(
+                List.of(),
+                Ui.get(() -> model.problems().getValue().stream()
+                        .filter(Problem::blocks)
+                        .toList()));
         Ui.run(() -> ((ButtonBase) node("#fold-node4")).fire());
         assertTrue(Ui.get(() -> seen("#changes-node4 .h-change-row")));
 
         int all = Ui.get(() -> model.stateProperty().get().dry().count());
         Ui.run(() -> ((TextField) node("#changes-search")).setText("restart NODE2"));
         Screenshots.settle(stage);
-        assertEquals("1 of the plan's " + all + " changes shown", Ui.get(() -> ((Labeled) node("#changes-counted")).getText()));
+        assertEquals(
+                "1 of the plan's " + all + " changes shown",
+                Ui.get(() -> ((Labeled) node("#changes-counted")).getText()));
         assertTrue(Ui.get(() -> seen("#changes-node2 .h-change-row")), "what was looked for is not folded");
         Ui.run(() -> ((TextField) node("#changes-search")).setText("no such thing"));
         Screenshots.settle(stage);
-        assertEquals(1, Ui.get(() -> ((Parent) node("#changes")).getChildrenUnmodifiable().size()), "it is said that there is none");
-        Ui.run(() -> node("#changes-search").fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
-        assertEquals(all, Ui.get(() -> model.shown().values().stream().flatMap(some -> some.values().stream()).mapToInt(List::size).sum()));
+        assertEquals(
+                1,
+                Ui.get(() ->
+                        ((Parent) node("#changes")).getChildrenUnmodifiable().size()),
+                "it is said that there is none");
+        Ui.run(() -> node("#changes-search")
+                .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+        assertEquals(
+                all,
+                Ui.get(() -> model.shown().values().stream()
+                        .flatMap(some -> some.values().stream())
+                        .mapToInt(List::size)
+                        .sum()));
 
-        Ui.run(() -> Stream.of("#review-files-more", "#review-time-more").forEach(id -> ((ButtonBase) node(id)).fire()));
+        Ui.run(() ->
+                Stream.of("#review-files-more", "#review-time-more").forEach(id -> ((ButtonBase) node(id)).fire()));
         Screenshots.settle(stage);
-        assertTrue(Ui.get(() -> model.suppliesProperty().getValue().answer().orElseThrow().pulled()) > 0, "what the nodes pull is counted, too");
-        assertEquals(List.of(), Ui.get(() -> Accessible.nameless(stage.getScene().getRoot())));
+        assertTrue(
+                Ui.get(() -> model.suppliesProperty()
+                                .getValue()
+                                .answer()
+                                .orElseThrow()
+                                .pulled())
+                        > 0,
+                "what the nodes pull is counted, too");
+        assertEquals(
+                List.of(), Ui.get(() -> Accessible.nameless(stage.getScene().getRoot())));
     }
 
     private Node node(String selector) {

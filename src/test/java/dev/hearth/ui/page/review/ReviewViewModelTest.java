@@ -30,18 +30,23 @@ import org.junit.jupiter.api.Test;
 class ReviewViewModelTest {
     private final FakeWorkbench bench = new FakeWorkbench();
     private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final ReviewViewModel review =
-            new ReviewViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
+    private final ReviewViewModel review = new ReviewViewModel(
+            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
 
     @Test
     void aMachineThatMayRestartHoldsTheBuildBeforeItWasLookedAt() {
         List<Runnable> background = new ArrayList<>();
-        ReviewViewModel slow = new ReviewViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW));
+        ReviewViewModel slow = new ReviewViewModel(new PageContext(
+                bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW));
         draft.set(Samples.draft().withDecisions(new Decisions(Set.of(), Set.of("node2/os.cgroup", "node3/time.sync"))));
         slow.entered();
         assertEquals(ReviewViewModel.Phase.LOOKING, slow.stateProperty().get().phase());
-        assertEquals(List.of("node2"), slow.problems().getValue().stream().filter(problem -> problem.code() == ProblemCode.RESTART_UNCONFIRMED)
-                .map(problem -> problem.args().get("nodes")).toList());
+        assertEquals(
+                List.of("node2"),
+                slow.problems().getValue().stream()
+                        .filter(problem -> problem.code() == ProblemCode.RESTART_UNCONFIRMED)
+                        .map(problem -> problem.args().get("nodes"))
+                        .toList());
         while (!background.isEmpty()) {
             background.removeFirst().run();
         }
@@ -50,17 +55,21 @@ class ReviewViewModelTest {
 
     @Test
     void whatHoldsTheBuildStandsAboveWhatWarns() {
-        bench.planProblem = Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
+        bench.planProblem =
+                Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         draft.set(Samples.draft().withNodes(Samples.draft().nodes().subList(0, 2)));
         review.entered();
-        List<Severity> weights = review.problems().getValue().stream().map(Problem::severity).toList();
+        List<Severity> weights =
+                review.problems().getValue().stream().map(Problem::severity).toList();
         assertEquals(weights.stream().sorted().toList(), weights);
         assertEquals(Set.of(Severity.BLOCKING, Severity.SHOULD_FIX), Set.copyOf(weights));
     }
 
     @Test
     void changesAreCountedUntilTheyAreMadeOrAnotherClusterIsOpened() {
-        for (Runnable over : List.<Runnable>of(() -> draft.ranProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true)))), () -> draft.open(Samples.draft().withName("lab")))) {
+        for (Runnable over : List.<Runnable>of(
+                () -> draft.ranProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true)))),
+                () -> draft.open(Samples.draft().withName("lab")))) {
             draft.set(Samples.draft());
             review.entered();
             assertFalse(review.summary().getValue().isEmpty());
@@ -85,7 +94,8 @@ class ReviewViewModelTest {
     @Test
     void whatWasBegunGoesOnAlsoWhileTheNodesAreLookedAtAgain() {
         List<Runnable> background = new ArrayList<>();
-        ReviewViewModel slow = new ReviewViewModel(new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW));
+        ReviewViewModel slow = new ReviewViewModel(new PageContext(
+                bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW));
         draft.set(Samples.draft());
         bench.past.put("home", Samples.cutOff(Samples.NOW));
         slow.entered();

@@ -25,18 +25,30 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(HeadlessToolkit.class)
 class ScriptDialogTest {
     private final FakeWorkbench bench = new FakeWorkbench();
-    private final PageContext context =
-            new PageContext(bench, new DraftModel(bench::check, Samples.draft()), Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW);
+    private final PageContext context = new PageContext(
+            bench,
+            new DraftModel(bench::check, Samples.draft()),
+            Texts.in(Locale.ENGLISH),
+            Runnable::run,
+            Runnable::run,
+            () -> Samples.NOW);
     private final ReviewViewModel model = new ReviewViewModel(context);
     private final ExportViewModel exports = new ExportViewModel(context);
 
     /** Lists keep this key for themselves. */
     @Test
     void escapeEndsItFromItsLinesTooAndAnotherPageDoes() {
-        Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new StackPane(new ReviewPage(model, exports, context.texts(), context.clock(), new FakeDesktop()).view()), 1048, 684));
+        Stage stage = Ui.get(() -> Screenshots.show(
+                Theme.LIGHT,
+                new StackPane(
+                        new ReviewPage(model, exports, context.texts(), context.clock(), new FakeDesktop()).view()),
+                1048,
+                684));
         Ui.run(exports::show);
         assertEquals(1, shown(stage.getScene()));
-        Ui.run(() -> stage.getScene().lookup("#script-lines").fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+        Ui.run(() -> stage.getScene()
+                .lookup("#script-lines")
+                .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
         assertEquals(0, shown(stage.getScene()));
         Ui.run(exports::show);
         Ui.run(model::left);

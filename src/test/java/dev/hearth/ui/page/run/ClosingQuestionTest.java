@@ -40,16 +40,23 @@ class ClosingQuestionTest {
         for (Errand errand : Errand.values()) {
             for (Locale language : List.of(Locale.ENGLISH, Locale.GERMAN)) {
                 Alert alert = Ui.get(() -> {
-                    RunViewModel running = new RunViewModel(story.bench(), story.draft, Texts.in(language), story::now, new FrameRelay());
+                    RunViewModel running = new RunViewModel(
+                            story.bench(), story.draft, Texts.in(language), story::now, new FrameRelay());
                     story.draft.preparedProperty().set(Optional.of(story.prepared.as(errand)));
                     running.entered();
                     return new ClosingQuestion(running).ask(stage, () -> {});
                 });
                 assertEquals(List.of(), Ui.get(() -> Clipped.in(alert.getDialogPane())));
-                Button keep = (Button) alert.getDialogPane().lookupButton(alert.getButtonTypes().getLast());
-                assertTrue(said.add(alert.getHeaderText()) && said.add(alert.getContentText()) && said.add(keep.getText()), errand + " has words of its own");
+                Button keep = (Button) alert.getDialogPane()
+                        .lookupButton(alert.getButtonTypes().getLast());
+                assertTrue(
+                        said.add(alert.getHeaderText()) && said.add(alert.getContentText()) && said.add(keep.getText()),
+                        errand + " has words of its own");
                 assertTrue(keep.isDefaultButton());
-                assertEquals(alert.getContentText(), stopping(stage, errand, Texts.in(language)), "stopping alone leaves the same behind");
+                assertEquals(
+                        alert.getContentText(),
+                        stopping(stage, errand, Texts.in(language)),
+                        "stopping alone leaves the same behind");
                 Ui.run(keep::fire);
             }
         }
@@ -61,13 +68,18 @@ class ClosingQuestionTest {
             RunViewModel running = new RunViewModel(story.bench(), story.draft, language, story::now, new FrameRelay());
             story.draft.preparedProperty().set(Optional.of(story.prepared.as(errand)));
             running.entered();
-            RunHeader shown = new RunHeader(running, () -> {}, new TakeOver(running, story.bench(), Runnable::run, Runnable::run), () -> {});
+            RunHeader shown = new RunHeader(
+                    running, () -> {}, new TakeOver(running, story.bench(), Runnable::run, Runnable::run), () -> {});
             ((StackPane) stage.getScene().getRoot()).getChildren().setAll(shown);
             ((Button) shown.lookup("#run-stop")).fire();
             return shown;
         });
         Screenshots.settle(stage);
-        assertEquals(List.of(), Ui.get(() -> Clipped.in(header)).stream().filter(cut -> cut.contains("question")).toList());
+        assertEquals(
+                List.of(),
+                Ui.get(() -> Clipped.in(header)).stream()
+                        .filter(cut -> cut.contains("question"))
+                        .toList());
         return Ui.get(() -> ((Labeled) header.lookup("#run-stop-question")).getText());
     }
 
@@ -75,7 +87,8 @@ class ClosingQuestionTest {
     void escapeIsTheAnswerThatChangesNothing() {
         Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new StackPane(), 640, 400));
         List<String> closed = new ArrayList<>();
-        RunViewModel model = Ui.get(() -> new RunViewModel(story.bench(), story.draft, texts, story::now, new FrameRelay()));
+        RunViewModel model =
+                Ui.get(() -> new RunViewModel(story.bench(), story.draft, texts, story::now, new FrameRelay()));
         story.draft.preparedProperty().set(Optional.of(story.prepared));
         Alert alert = Ui.get(() -> {
             model.entered();
@@ -101,7 +114,10 @@ class ClosingQuestionTest {
         List<String> closed = new ArrayList<>();
         ClosingQuestion question = Ui.get(() -> new ClosingQuestion(model));
         answer(question, 0, () -> closed.add("first"));
-        assertEquals(texts.get("run.close.open"), answer(question, 2, () -> closed.add("second")), "nothing new is built any more");
+        assertEquals(
+                texts.get("run.close.open"),
+                answer(question, 2, () -> closed.add("second")),
+                "nothing new is built any more");
         story.ends(Event.Outcome.CANCELLED);
         Ui.await("the run has ended", () -> !model.atWork());
         assertEquals(List.of(), Ui.get(() -> List.copyOf(closed)));
@@ -116,7 +132,9 @@ class ClosingQuestionTest {
 
     private static String answer(ClosingQuestion question, int choice, Runnable close) {
         Alert alert = Ui.get(() -> question.ask(null, close));
-        Ui.run(() -> ((Button) alert.getDialogPane().lookupButton(alert.getButtonTypes().get(choice))).fire());
+        Ui.run(() -> ((Button) alert.getDialogPane()
+                        .lookupButton(alert.getButtonTypes().get(choice)))
+                .fire());
         return alert.getButtonTypes().get(choice).getText();
     }
 }

@@ -27,7 +27,8 @@ class LogPaneTest {
     private final Story story = new Story(3);
 
     private Stage open() {
-        RunViewModel model = new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new FrameRelay());
+        RunViewModel model =
+                new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new FrameRelay());
         story.draft.preparedProperty().set(Optional.of(story.prepared));
         return Ui.get(() -> {
             LogPane pane = new LogPane(model);
@@ -42,8 +43,15 @@ class LogPaneTest {
     @Test
     void howAStepStandsIsReadBeforeItsName() {
         Stage stage = open();
-        story.starts().fails("node1/connect", Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.11", "port", "22")));
-        Ui.await("it is said", () -> stage.getScene().getRoot().lookupAll("#run-log .list-cell").stream().anyMatch(cell -> String.valueOf(((ListCell<?>) cell).getText()).endsWith(" Failed node1/connect: 192.168.5.11 does not answer")));
+        story.starts()
+                .fails(
+                        "node1/connect",
+                        Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.11", "port", "22")));
+        Ui.await(
+                "it is said",
+                () -> stage.getScene().getRoot().lookupAll("#run-log .list-cell").stream()
+                        .anyMatch(cell -> String.valueOf(((ListCell<?>) cell).getText())
+                                .endsWith(" Failed node1/connect: 192.168.5.11 does not answer")));
         Ui.run(stage::close);
     }
 
@@ -52,7 +60,12 @@ class LogPaneTest {
         Stage stage = open();
         story.untilJoins().joining("node2/join-server", 1).says("node2/join-server", "a line");
         ListView<?> log = (ListView<?>) stage.getScene().lookup("#run-log");
-        Ui.await("it joins", () -> !log.getItems().isEmpty() && log.getItems().getLast() instanceof LogRow row && row.step().equals("node2/join-server") && row.folds());
+        Ui.await(
+                "it joins",
+                () -> !log.getItems().isEmpty()
+                        && log.getItems().getLast() instanceof LogRow row
+                        && row.step().equals("node2/join-server")
+                        && row.folds());
         Ui.run(() -> {
             log.requestFocus();
             log.getSelectionModel().clearAndSelect(log.getItems().size() - 1);
@@ -61,8 +74,13 @@ class LogPaneTest {
         Ui.await("it is unfolded", () -> ((LogRow) log.getItems().getLast()).inner());
         Ui.run(() -> List.of("join", "").forEach(((TextField) stage.getScene().lookup("#run-log-search"))::setText));
         story.says("node2/join-server", "one line more").joining("node3/join-server", 1);
-        Ui.await("the newest is in sight", () -> log.lookupAll(".list-cell").stream().map(ListCell.class::cast)
-                .anyMatch(cell -> cell.isVisible() && cell.getItem() instanceof LogRow row && row.step().equals("node3/join-server")));
+        Ui.await(
+                "the newest is in sight",
+                () -> log.lookupAll(".list-cell").stream()
+                        .map(ListCell.class::cast)
+                        .anyMatch(cell -> cell.isVisible()
+                                && cell.getItem() instanceof LogRow row
+                                && row.step().equals("node3/join-server")));
         Ui.run(stage::close);
     }
 }

@@ -36,15 +36,31 @@ class NewKeyTest {
         story.hosts.pinned.addAll(Set.of("192.168.5.11", "192.168.5.12", "192.168.5.13"));
         story.hosts.changed.add("192.168.5.12");
         Stage stage = Ui.get(() -> {
-            RunViewModel model = new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new AtOnce());
+            RunViewModel model =
+                    new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new AtOnce());
             story.draft.preparedProperty().set(Optional.of(story.prepared));
-            RunPage page = new RunPage(model, new TakeOver(model, story.bench(), Runnable::run, Runnable::run), story.keys(),
-                    new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run), new Reporting(model, new FakeDesktop(), Runnable::run, Runnable::run));
+            RunPage page = new RunPage(
+                    model,
+                    new TakeOver(model, story.bench(), Runnable::run, Runnable::run),
+                    story.keys(),
+                    new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run),
+                    new Reporting(model, new FakeDesktop(), Runnable::run, Runnable::run));
             Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             model.entered();
             page.setMotion(false);
-            story.starts().fails("node2/connect", Problem.blocking(ProblemCode.SSH_HOST_KEY_CHANGED, Map.of("host", "192.168.5.12",
-                    "pinned", "SHA256:R1q0Yw8dVvUe3C2kzA7hS5xTn4mJb6LpGf9oKiWuEs0", "found", "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLvi676afb39"))).ends(Event.Outcome.FAILED);
+            story.starts()
+                    .fails(
+                            "node2/connect",
+                            Problem.blocking(
+                                    ProblemCode.SSH_HOST_KEY_CHANGED,
+                                    Map.of(
+                                            "host",
+                                            "192.168.5.12",
+                                            "pinned",
+                                            "SHA256:R1q0Yw8dVvUe3C2kzA7hS5xTn4mJb6LpGf9oKiWuEs0",
+                                            "found",
+                                            "SHA256:nThbg6kXUpJWGl7E1IGOCspRomTxdCARLvi676afb39")))
+                    .ends(Event.Outcome.FAILED);
             return shown;
         });
         Keyboard keys = new Keyboard(stage);
@@ -54,7 +70,11 @@ class NewKeyTest {
         assertTrue(story.hosts.changed.contains("192.168.5.12"));
         assertEquals(1, story.starts.size(), "it would fail again");
         assertEquals("run-card-new-key", keys.focused());
-        keys.press(KeyCode.SPACE).tabTo("host-key-sure").press(KeyCode.SPACE).tabTo("host-key-trust").press(KeyCode.SPACE);
+        keys.press(KeyCode.SPACE)
+                .tabTo("host-key-sure")
+                .press(KeyCode.SPACE)
+                .tabTo("host-key-trust")
+                .press(KeyCode.SPACE);
         assertFalse(story.hosts.changed.contains("192.168.5.12"));
         assertEquals(2, story.starts.size());
         Ui.run(stage::close);

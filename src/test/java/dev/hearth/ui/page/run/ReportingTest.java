@@ -28,7 +28,9 @@ class ReportingTest {
     private final FakeDesktop desktop = new FakeDesktop();
     private final RunViewModel model = new RunViewModel(story.bench(), story.draft, texts, story::now, new AtOnce());
     private final Reporting reporting = new Reporting(model, desktop, Runnable::run, Runnable::run);
-    @TempDir Path folder;
+
+    @TempDir
+    Path folder;
 
     @BeforeEach
     void run() {
@@ -46,20 +48,35 @@ class ReportingTest {
         reporting.save();
         Path file = folder.resolve("hearth-homelab-report.txt");
         assertEquals(read, Files.readString(file));
-        assertEquals(texts.get("run.report.saved", Map.of("path", file.toString())), model.noticeProperty().get());
+        assertEquals(
+                texts.get("run.report.saved", Map.of("path", file.toString())),
+                model.noticeProperty().get());
         assertTrue(reporting.reviewProperty().getValue().isEmpty());
     }
 
     @Test
     void whatAStepSaidIsReportedAsItWasSaidWhateverTheWindowsLanguage() {
-        RunViewModel german = new RunViewModel(story.bench(), story.draft, Texts.in(Locale.GERMAN), story::now, new AtOnce());
+        RunViewModel german =
+                new RunViewModel(story.bench(), story.draft, Texts.in(Locale.GERMAN), story::now, new AtOnce());
         german.entered();
-        story.starts().says("node1/config", "restart k3s on node1").finds("cluster/vip", "192.168.5.200 pong from node1");
-        assertEquals(List.of("startet k3s auf node1 neu", "Vorhanden cluster/vip: 192.168.5.200 pong von node1"), german.log().all().stream().skip(1).map(LogLine::text).toList());
+        story.starts()
+                .says("node1/config", "restart k3s on node1")
+                .finds("cluster/vip", "192.168.5.200 pong from node1");
+        assertEquals(
+                List.of("startet k3s auf node1 neu", "Vorhanden cluster/vip: 192.168.5.200 pong von node1"),
+                german.log().all().stream().skip(1).map(LogLine::text).toList());
         german.select(story.ordinal("cluster/vip"));
-        assertTrue(german.detailProperty().getValue().orElseThrow().facts().contains(new Fact("evidence", "192.168.5.200 pong von node1", true)));
+        assertTrue(german.detailProperty()
+                .getValue()
+                .orElseThrow()
+                .facts()
+                .contains(new Fact("evidence", "192.168.5.200 pong von node1", true)));
         String report = german.report(step -> List.of()).orElseThrow().text();
-        assertTrue(report.contains("evidence: 192.168.5.200 pong from node1") && report.contains(": 192.168.5.200 pong from node1\n") && report.contains("restart k3s on node1"), report);
+        assertTrue(
+                report.contains("evidence: 192.168.5.200 pong from node1")
+                        && report.contains(": 192.168.5.200 pong from node1\n")
+                        && report.contains("restart k3s on node1"),
+                report);
         assertFalse(report.contains("pong von") || report.contains("startet"), report);
     }
 
@@ -78,6 +95,8 @@ class ReportingTest {
         desktop.answer = Optional.of(Files.writeString(folder.resolve("file"), ""));
         reporting.review(step -> List.of());
         reporting.save();
-        assertTrue(model.noticeProperty().get().startsWith("The report was not saved"), model.noticeProperty().get());
+        assertTrue(
+                model.noticeProperty().get().startsWith("The report was not saved"),
+                model.noticeProperty().get());
     }
 }

@@ -44,7 +44,8 @@ class RunBenchTest {
     @Test
     void log() {
         Story story = new Story(3);
-        RunViewModel model = new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new FrameRelay());
+        RunViewModel model =
+                new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new FrameRelay());
         story.draft.preparedProperty().set(Optional.of(story.prepared));
         List<Long> frames = new ArrayList<>();
         AnimationTimer each = new AnimationTimer() {
@@ -54,7 +55,12 @@ class RunBenchTest {
             }
         };
         Stage stage = Ui.get(() -> {
-            RunPage page = new RunPage(model, new TakeOver(model, story.bench(), Runnable::run, Runnable::run), story.keys(), new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run), new Reporting(model, desktop, Runnable::run, Runnable::run));
+            RunPage page = new RunPage(
+                    model,
+                    new TakeOver(model, story.bench(), Runnable::run, Runnable::run),
+                    story.keys(),
+                    new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run),
+                    new Reporting(model, desktop, Runnable::run, Runnable::run));
             Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             model.entered();
             each.start();
@@ -65,7 +71,8 @@ class RunBenchTest {
         Ui.await("the page is there", () -> model.log().all().size() == 1 && frames.size() > 60);
         long start = System.nanoTime();
         for (int i = 0; i < LINES; i++) {
-            story.says("node1/start-server", "k3s[2114]: time=\"2026-11-22T12:00:00Z\" level=info msg=\"line " + i + "\"");
+            story.says(
+                    "node1/start-server", "k3s[2114]: time=\"2026-11-22T12:00:00Z\" level=info msg=\"line " + i + "\"");
             long due = start + TimeUnit.SECONDS.toNanos(1) * i / PER_SECOND;
             if (i % 100 == 0 && due > System.nanoTime()) {
                 LockSupport.parkNanos(due - System.nanoTime());
@@ -83,8 +90,14 @@ class RunBenchTest {
             between.sort(null);
             return between;
         });
-        System.out.printf(Locale.ROOT, "log: %d lines in %.1f s, %.1f frames a second, gap p95 %d ms, longest %d ms, heap %d MB%n", LINES, took / 1e9,
-                gaps.size() / (took / 1e9), gaps.get(gaps.size() * 95 / 100) / 1_000_000, gaps.getLast() / 1_000_000,
+        System.out.printf(
+                Locale.ROOT,
+                "log: %d lines in %.1f s, %.1f frames a second, gap p95 %d ms, longest %d ms, heap %d MB%n",
+                LINES,
+                took / 1e9,
+                gaps.size() / (took / 1e9),
+                gaps.get(gaps.size() * 95 / 100) / 1_000_000,
+                gaps.getLast() / 1_000_000,
                 (Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) >> 20);
         assertEquals(LINES + 1, Ui.get(() -> model.log().all().size()));
         // It would go on, and keep the window from resting in the next benchmark.
@@ -92,14 +105,23 @@ class RunBenchTest {
         Ui.run(stage::close);
     }
 
-    /** A step is at work and nothing is told: only what moves by itself costs anything, the watch and the picture that turns. */
+    /**
+     * A step is at work and nothing is told: only what moves by itself costs anything, the watch and the picture that
+     * turns.
+     */
     @Test
     void idle() throws Exception {
         Story story = new Story(3);
-        RunViewModel model = new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new FrameRelay());
+        RunViewModel model =
+                new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new FrameRelay());
         story.draft.preparedProperty().set(Optional.of(story.prepared));
         Stage stage = Ui.get(() -> {
-            RunPage page = new RunPage(model, new TakeOver(model, story.bench(), Runnable::run, Runnable::run), story.keys(), new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run), new Reporting(model, desktop, Runnable::run, Runnable::run));
+            RunPage page = new RunPage(
+                    model,
+                    new TakeOver(model, story.bench(), Runnable::run, Runnable::run),
+                    story.keys(),
+                    new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run),
+                    new Reporting(model, desktop, Runnable::run, Runnable::run));
             Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             model.entered();
             page.setMotion(true);
@@ -112,7 +134,10 @@ class RunBenchTest {
             long start = System.nanoTime();
             long before = system.getProcessCpuTime();
             Thread.sleep(5000);
-            System.out.printf(Locale.ROOT, "idle animation: %.1f %% of one core%n", 100.0 * (system.getProcessCpuTime() - before) / (System.nanoTime() - start));
+            System.out.printf(
+                    Locale.ROOT,
+                    "idle animation: %.1f %% of one core%n",
+                    100.0 * (system.getProcessCpuTime() - before) / (System.nanoTime() - start));
         }
         Ui.run(stage::close);
     }
@@ -122,13 +147,19 @@ class RunBenchTest {
         LogModel log = new LogModel();
         List<LogLine> lines = new ArrayList<>();
         for (int i = 0; i < LINES; i++) {
-            lines.add(new LogLine(Story.START, "node" + i % 3 + "/x", "", Level.OUTPUT, "a line of the log with the number " + i));
+            lines.add(new LogLine(
+                    Story.START, "node" + i % 3 + "/x", "", Level.OUTPUT, "a line of the log with the number " + i));
         }
         log.add(lines);
         for (int round = 0; round < 5; round++) {
             long start = System.nanoTime();
             log.filter(new LogFilter("node1", "", Level.OUTPUT, "", "number 9"), false);
-            System.out.printf(Locale.ROOT, "filter: %d of %d lines in %.1f ms%n", log.visible().size(), LINES, (System.nanoTime() - start) / 1e6);
+            System.out.printf(
+                    Locale.ROOT,
+                    "filter: %d of %d lines in %.1f ms%n",
+                    log.visible().size(),
+                    LINES,
+                    (System.nanoTime() - start) / 1e6);
         }
     }
 
@@ -140,13 +171,18 @@ class RunBenchTest {
         GraphView view = Ui.get(() -> new GraphView(model, plan, words, new LaneLayout()));
         Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, new StackPane(view), 1035, 420));
         for (int round = 0; round < 5; round++) {
-            System.out.printf(Locale.ROOT, "layout: %d boxes, %d links, unfolded and folded again in %.2f ms%n", model.groups().size(), model.links().size(), Ui.get(() -> {
-                long start = System.nanoTime();
-                for (int i = 0; i < 20; i++) {
-                    view.fold(0);
-                }
-                return (System.nanoTime() - start) / 10 / 1e6;
-            }));
+            System.out.printf(
+                    Locale.ROOT,
+                    "layout: %d boxes, %d links, unfolded and folded again in %.2f ms%n",
+                    model.groups().size(),
+                    model.links().size(),
+                    Ui.get(() -> {
+                        long start = System.nanoTime();
+                        for (int i = 0; i < 20; i++) {
+                            view.fold(0);
+                        }
+                        return (System.nanoTime() - start) / 10 / 1e6;
+                    }));
         }
         StepStatus[] statuses = {StepStatus.PROBING, StepStatus.ACTING, StepStatus.VERIFYING, StepStatus.DONE};
         for (int round = 0; round < 5; round++) {
@@ -161,7 +197,10 @@ class RunBenchTest {
                 view.layout();
                 return System.nanoTime() - start;
             });
-            System.out.printf(Locale.ROOT, "graph: %.3f ms an event, styles and layout included%n", took / 1e6 / statuses.length / plan.size());
+            System.out.printf(
+                    Locale.ROOT,
+                    "graph: %.3f ms an event, styles and layout included%n",
+                    took / 1e6 / statuses.length / plan.size());
         }
         Ui.run(stage::close);
     }

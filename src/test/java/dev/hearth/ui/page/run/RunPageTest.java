@@ -65,7 +65,12 @@ class RunPageTest {
         model = new RunViewModel(story.bench(), story.draft, texts, story::now, new FrameRelay());
         story.draft.preparedProperty().set(Optional.of(story.prepared));
         return Ui.get(() -> {
-            page = new RunPage(model, new TakeOver(model, story.bench(), Runnable::run, Runnable::run), story.keys(), new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run), new Reporting(model, desktop, Runnable::run, Runnable::run));
+            page = new RunPage(
+                    model,
+                    new TakeOver(model, story.bench(), Runnable::run, Runnable::run),
+                    story.keys(),
+                    new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run),
+                    new Reporting(model, desktop, Runnable::run, Runnable::run));
             Stage stage = Screenshots.show(theme, (Parent) page.view(), WIDTH, HEIGHT);
             model.entered();
             page.setMotion(false);
@@ -79,23 +84,34 @@ class RunPageTest {
         story.untilJoins().joining("node2/join-server", 4);
         Ui.await("the join is selected", () -> model.selectedProperty().get() == story.ordinal("node2/join-server"));
         TreeView<?> list = (TreeView<?>) find(stage, "#run-steps");
-        assertEquals(story.ordinal("node2/join-server"), Ui.get(() -> ((StepList.Place) list.getSelectionModel().getSelectedItem().getValue()).step()));
+        assertEquals(
+                story.ordinal("node2/join-server"),
+                Ui.get(() -> ((StepList.Place)
+                                list.getSelectionModel().getSelectedItem().getValue())
+                        .step()));
         assertEquals("Join as a server", Ui.get(() -> ((Labeled) find(stage, "#run-detail-title")).getText()));
         Ui.run(() -> list.getSelectionModel().select(0));
         Ui.await("the list leads", () -> model.selectedProperty().get() != story.ordinal("node2/join-server"));
         String title = Ui.get(() -> ((Labeled) find(stage, "#run-detail-title")).getText());
-        assertEquals(model.words().step(story.plan().info(model.selectedProperty().get())), title);
+        assertEquals(
+                model.words().step(story.plan().info(model.selectedProperty().get())), title);
     }
 
     @Test
     void aLikelyCauseIsShownQuietlyAndWithAWordInGraphAndList() {
-        Problem suspect = Problem.blocking(ProblemCode.IMAGE_UNREACHABLE, Map.of("image", "docker.io/library/traefik:v3", "node", "node2"))
+        Problem suspect = Problem.blocking(
+                        ProblemCode.IMAGE_UNREACHABLE, Map.of("image", "docker.io/library/traefik:v3", "node", "node2"))
                 .detail("dial tcp: lookup registry-1.docker.io on 192.168.5.1:53: no such host");
         Story told = new Story(3);
         RunViewModel waits = new RunViewModel(told.bench(), told.draft, texts, told::now, new FrameRelay());
         told.draft.preparedProperty().set(Optional.of(told.prepared));
         Stage stage = Ui.get(() -> {
-            RunPage shown = new RunPage(waits, new TakeOver(waits, told.bench(), Runnable::run, Runnable::run), told.keys(), new Causes(waits, told.draft, told.bench(), Runnable::run, Runnable::run), new Reporting(waits, desktop, Runnable::run, Runnable::run));
+            RunPage shown = new RunPage(
+                    waits,
+                    new TakeOver(waits, told.bench(), Runnable::run, Runnable::run),
+                    told.keys(),
+                    new Causes(waits, told.draft, told.bench(), Runnable::run, Runnable::run),
+                    new Reporting(waits, desktop, Runnable::run, Runnable::run));
             Stage opened = Screenshots.show(Theme.LIGHT, (Parent) shown.view(), WIDTH, HEIGHT);
             waits.entered();
             shown.setMotion(false);
@@ -103,17 +119,33 @@ class RunPageTest {
         });
         told.untilJoins().joining("node2/join-server", 1).waits("node2/join-server", 2, suspect);
         Ui.await("the cause is shown", () -> stage.getScene().lookup("#run-hint") != null);
-        String cause = texts.get("status.hindered", Map.of("cause", texts.get("problem." + suspect.code().id() + ".title")));
+        String cause = texts.get(
+                "status.hindered",
+                Map.of("cause", texts.get("problem." + suspect.code().id() + ".title")));
         assertTrue(Ui.get(() -> stage.getScene().lookup("#run-problem") == null), "it has not failed");
-        assertEquals(texts.get("problem." + suspect.code().id() + ".title"), Ui.get(() -> ((Labeled) find(stage, "#run-hint-title")).getText()));
-        assertTrue(Ui.get(() -> stage.getScene().getRoot().lookupAll(".graph-box").stream().anyMatch(box -> box.getAccessibleText().endsWith(cause))));
-        assertEquals(List.of(), Ui.get(() -> stage.getScene().getRoot().lookupAll(".graph-box").stream().flatMap(box -> Clipped.in((Parent) box).stream()).filter(words -> words.contains("is cut")).toList()));
-        assertTrue(Ui.get(() -> find(stage, "#run-steps .tree-cell:selected").getAccessibleText()).endsWith(cause));
-        assertEquals(List.of(), Ui.get(() -> Clipped.in((Parent) find(stage, "#run-steps .tree-cell:selected")).stream().filter(words -> words.contains("is cut")).toList()));
+        assertEquals(
+                texts.get("problem." + suspect.code().id() + ".title"),
+                Ui.get(() -> ((Labeled) find(stage, "#run-hint-title")).getText()));
+        assertTrue(Ui.get(() -> stage.getScene().getRoot().lookupAll(".graph-box").stream()
+                .anyMatch(box -> box.getAccessibleText().endsWith(cause))));
+        assertEquals(
+                List.of(),
+                Ui.get(() -> stage.getScene().getRoot().lookupAll(".graph-box").stream()
+                        .flatMap(box -> Clipped.in((Parent) box).stream())
+                        .filter(words -> words.contains("is cut"))
+                        .toList()));
+        assertTrue(Ui.get(() -> find(stage, "#run-steps .tree-cell:selected").getAccessibleText())
+                .endsWith(cause));
+        assertEquals(
+                List.of(),
+                Ui.get(() -> Clipped.in((Parent) find(stage, "#run-steps .tree-cell:selected")).stream()
+                        .filter(words -> words.contains("is cut"))
+                        .toList()));
         Screenshots.both(stage, "run-hindered", theme -> {});
         told.waits("node2/join-server", 3, null);
         Ui.await("it is gone with what hindered", () -> stage.getScene().lookup("#run-hint") == null);
-        assertTrue(Ui.get(() -> stage.getScene().getRoot().lookupAll(".graph-box").stream().noneMatch(box -> box.getAccessibleText().endsWith(cause))));
+        assertTrue(Ui.get(() -> stage.getScene().getRoot().lookupAll(".graph-box").stream()
+                .noneMatch(box -> box.getAccessibleText().endsWith(cause))));
         Ui.run(stage::close);
     }
 
@@ -124,7 +156,11 @@ class RunPageTest {
         Region now = (Region) find(stage, "#run-now");
         Ui.await("it waits", () -> ((Labeled) now).getText().contains("of usually"));
         resize(stage, WIDTH / 2);
-        assertEquals(List.of(), Ui.get(() -> Clipped.in((Parent) now.getParent())).stream().filter(cut -> cut.contains("run-now")).toList());
+        assertEquals(
+                List.of(),
+                Ui.get(() -> Clipped.in((Parent) now.getParent())).stream()
+                        .filter(cut -> cut.contains("run-now"))
+                        .toList());
         double height = now.getHeight();
         story.finds("node2/join-server", "Ready");
         Ui.await("it is over", () -> !((Labeled) now).getText().contains("of usually"));
@@ -161,7 +197,9 @@ class RunPageTest {
         story.starts();
         List<String> closed = new ArrayList<>();
         Alert alert = Ui.get(() -> new ClosingQuestion(model).ask(null, () -> closed.add("closed")));
-        Ui.run(() -> ((Button) alert.getDialogPane().lookupButton(alert.getButtonTypes().getFirst())).fire());
+        Ui.run(() -> ((Button) alert.getDialogPane()
+                        .lookupButton(alert.getButtonTypes().getFirst()))
+                .fire());
         assertEquals(List.of(Event.Cancel.FINISH_STEPS), story.cancels);
         assertEquals(List.of(), closed);
         story.ends(Event.Outcome.CANCELLED);
@@ -195,7 +233,9 @@ class RunPageTest {
         assertFalse(Ui.get(() -> atEnd(log)), "who reads is left alone");
         press(log, KeyCode.END);
         story.says("node2/join-server", "the last line");
-        Ui.await("the end is followed again", () -> log.getItems().getLast().toString().contains("the last line") && atEnd(log));
+        Ui.await(
+                "the end is followed again",
+                () -> log.getItems().getLast().toString().contains("the last line") && atEnd(log));
     }
 
     @Test
@@ -212,7 +252,9 @@ class RunPageTest {
         assertFalse(Ui.get(() -> atEnd(log)));
         Ui.run(model::retry);
         story.untilJoins().says("node2/join-server", "the last line");
-        Ui.await("the end is followed", () -> log.getItems().getLast().toString().contains("the last line") && atEnd(log));
+        Ui.await(
+                "the end is followed",
+                () -> log.getItems().getLast().toString().contains("the last line") && atEnd(log));
     }
 
     @Test
@@ -232,31 +274,49 @@ class RunPageTest {
         for (int i = 61; i <= 120; i++) {
             story.says("node2/join-server", "line " + i);
         }
-        Ui.await("the lines came", () -> log.getItems().stream().anyMatch(each -> each.toString().contains("line 120")));
+        Ui.await(
+                "the lines came",
+                () -> log.getItems().stream().anyMatch(each -> each.toString().contains("line 120")));
         Screenshots.settle(stage);
         assertFalse(Ui.get(() -> seen(log, "line 120")), "what is done is unfolded to be read");
     }
 
     private static int row(ListView<?> log, String step) {
-        return IntStream.range(0, log.getItems().size()).filter(at -> ((LogRow) log.getItems().get(at)).step().equals(step)).findFirst().orElse(-1);
+        return IntStream.range(0, log.getItems().size())
+                .filter(at -> ((LogRow) log.getItems().get(at)).step().equals(step))
+                .findFirst()
+                .orElse(-1);
     }
 
     private static boolean seen(ListView<?> log, String text) {
-        return log.lookupAll(".list-cell").stream().map(ListCell.class::cast).anyMatch(cell -> cell.isVisible() && String.valueOf(cell.getText()).endsWith(text)
-                && log.localToScene(log.getLayoutBounds()).contains(cell.localToScene(cell.getLayoutBounds()).getCenterX(), cell.localToScene(cell.getLayoutBounds()).getCenterY()));
+        return log.lookupAll(".list-cell").stream()
+                .map(ListCell.class::cast)
+                .anyMatch(cell -> cell.isVisible()
+                        && String.valueOf(cell.getText()).endsWith(text)
+                        && log.localToScene(log.getLayoutBounds())
+                                .contains(
+                                        cell.localToScene(cell.getLayoutBounds())
+                                                .getCenterX(),
+                                        cell.localToScene(cell.getLayoutBounds())
+                                                .getCenterY()));
     }
 
     @Test
     void placesInTheLogAreCalledWhatReviewCallsThem() {
         Stage stage = open(Theme.LIGHT);
         ComboBox<String> place = Ui.get(() -> places(stage));
-        assertEquals(List.of("All places", "In the cluster", "On this computer", "node1", "node2", "node3"),
-                Ui.get(() -> place.getItems().stream().map(place.getConverter()::toString).sorted(Comparator.comparing(word -> word.startsWith("node"))).toList()));
+        assertEquals(
+                List.of("All places", "In the cluster", "On this computer", "node1", "node2", "node3"),
+                Ui.get(() -> place.getItems().stream()
+                        .map(place.getConverter()::toString)
+                        .sorted(Comparator.comparing(word -> word.startsWith("node")))
+                        .toList()));
         story.untilJoins();
         Ui.run(() -> place.getSelectionModel().select("desktop"));
         Ui.await("only its lines are left", () -> {
             List<?> rows = ((ListView<?>) find(stage, "#run-log")).getItems();
-            return !rows.isEmpty() && rows.stream().allMatch(each -> ((LogRow) each).step().startsWith("desktop/"));
+            return !rows.isEmpty()
+                    && rows.stream().allMatch(each -> ((LogRow) each).step().startsWith("desktop/"));
         });
     }
 
@@ -280,7 +340,9 @@ class RunPageTest {
         assertFalse(Ui.get(() -> atEnd(log)));
         scroll(log, -4000);
         story.says("node2/join-server", "the last line");
-        Ui.await("the end is followed again", () -> log.getItems().getLast().toString().contains("the last line") && atEnd(log));
+        Ui.await(
+                "the end is followed again",
+                () -> log.getItems().getLast().toString().contains("the last line") && atEnd(log));
     }
 
     @Test
@@ -296,15 +358,59 @@ class RunPageTest {
         Ui.await("the run leads on", () -> model.selectedProperty().get() == story.ordinal("node3/join-server"));
         Screenshots.settle(stage);
         assertEquals(0, Ui.get(() -> top(list)));
-        Node box = find(stage, "#graph-group-" + GraphModel.of(story.plan()).groupOf(story.ordinal("node2/join-server")).index());
-        Ui.run(() -> box.fireEvent(new MouseEvent(MouseEvent.MOUSE_CLICKED, 1, 1, 1, 1, MouseButton.PRIMARY, 1, false, false, false, false, false, false, false, false, false, true, null)));
+        Node box = find(
+                stage,
+                "#graph-group-"
+                        + GraphModel.of(story.plan())
+                                .groupOf(story.ordinal("node2/join-server"))
+                                .index());
+        Ui.run(() -> box.fireEvent(new MouseEvent(
+                MouseEvent.MOUSE_CLICKED,
+                1,
+                1,
+                1,
+                1,
+                MouseButton.PRIMARY,
+                1,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                true,
+                null)));
         Ui.await("what was chosen is shown", () -> top(list) > 0);
     }
 
     private static void scroll(Node list, double up) {
         Ui.run(() -> {
-            list.lookup(".indexed-cell").fireEvent(new ScrollEvent(ScrollEvent.SCROLL, 5, 5, 5, 5, false, false, false, false, false, false, 0, up, 0, up,
-                    ScrollEvent.HorizontalTextScrollUnits.NONE, 0, ScrollEvent.VerticalTextScrollUnits.NONE, 0, 0, null));
+            list.lookup(".indexed-cell")
+                    .fireEvent(new ScrollEvent(
+                            ScrollEvent.SCROLL,
+                            5,
+                            5,
+                            5,
+                            5,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            false,
+                            0,
+                            up,
+                            0,
+                            up,
+                            ScrollEvent.HorizontalTextScrollUnits.NONE,
+                            0,
+                            ScrollEvent.VerticalTextScrollUnits.NONE,
+                            0,
+                            0,
+                            null));
         });
     }
 
@@ -314,12 +420,19 @@ class RunPageTest {
 
     /** The first row that is seen. */
     private static int top(TreeView<?> list) {
-        return list.lookupAll(".tree-cell").stream().map(TreeCell.class::cast).filter(cell -> !cell.isEmpty() && cell.isVisible() && cell.getLayoutY() + cell.getHeight() > 1).mapToInt(TreeCell::getIndex).min().orElse(-1);
+        return list.lookupAll(".tree-cell").stream()
+                .map(TreeCell.class::cast)
+                .filter(cell -> !cell.isEmpty() && cell.isVisible() && cell.getLayoutY() + cell.getHeight() > 1)
+                .mapToInt(TreeCell::getIndex)
+                .min()
+                .orElse(-1);
     }
 
     /** A row for each line, and not for each action. */
     private static void lines(Stage stage) {
-        Ui.run(() -> ((ComboBox<?>) find(stage, "#run-log-level")).getSelectionModel().select(1));
+        Ui.run(() -> ((ComboBox<?>) find(stage, "#run-log-level"))
+                .getSelectionModel()
+                .select(1));
     }
 
     private static void press(ListView<?> log, KeyCode key) {
@@ -332,7 +445,9 @@ class RunPageTest {
     }
 
     private static boolean atEnd(ListView<?> log) {
-        return log.lookupAll(".scroll-bar").stream().map(ScrollBar.class::cast).filter(bar -> bar.getOrientation() == Orientation.VERTICAL)
+        return log.lookupAll(".scroll-bar").stream()
+                .map(ScrollBar.class::cast)
+                .filter(bar -> bar.getOrientation() == Orientation.VERTICAL)
                 .allMatch(bar -> bar.getMax() - bar.getValue() < 0.01);
     }
 
@@ -342,18 +457,25 @@ class RunPageTest {
         story.untilJoins();
         ListView<?> log = (ListView<?>) find(stage, "#run-log");
         Ui.run(() -> ((TextField) find(stage, "#run-log-search")).setText("node1/connect"));
-        Ui.await("few lines are left", () -> !log.getItems().isEmpty() && log.getItems().size() < 10);
+        Ui.await(
+                "few lines are left",
+                () -> !log.getItems().isEmpty() && log.getItems().size() < 10);
         int shown = Ui.get(() -> log.getItems().size());
         Ui.run(() -> ((Button) find(stage, "#run-log-copy")).fire());
-        List<String> copied = Ui.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList();
+        List<String> copied =
+                Ui.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList();
         assertEquals(shown, copied.size());
         assertTrue(copied.getFirst().matches("\\d\\d:\\d\\d:\\d\\d \\w+ node1/connect: .+"), copied.getFirst());
         Ui.run(() -> log.getSelectionModel().selectIndices(0, 1));
         Ui.run(() -> log.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.C, false, true, false, false)));
-        assertEquals(copied.subList(0, 2), Ui.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList());
+        assertEquals(
+                copied.subList(0, 2),
+                Ui.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList());
         Ui.run(() -> log.getSelectionModel().clearAndSelect(1));
         Ui.run(() -> log.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.C, false, true, false, false)));
-        assertEquals(copied.subList(1, 2), Ui.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList());
+        assertEquals(
+                copied.subList(1, 2),
+                Ui.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList());
     }
 
     @Test
@@ -362,23 +484,33 @@ class RunPageTest {
         RunViewModel failed = new RunViewModel(told.bench(), told.draft, texts, told::now, new FrameRelay());
         told.draft.preparedProperty().set(Optional.of(told.prepared));
         Stage stage = Ui.get(() -> {
-            RunPage shown = new RunPage(failed, new TakeOver(failed, told.bench(), Runnable::run, Runnable::run), told.keys(), new Causes(failed, told.draft, told.bench(), Runnable::run, Runnable::run), new Reporting(failed, desktop, Runnable::run, Runnable::run));
+            RunPage shown = new RunPage(
+                    failed,
+                    new TakeOver(failed, told.bench(), Runnable::run, Runnable::run),
+                    told.keys(),
+                    new Causes(failed, told.draft, told.bench(), Runnable::run, Runnable::run),
+                    new Reporting(failed, desktop, Runnable::run, Runnable::run));
             Stage opened = Screenshots.show(Theme.LIGHT, (Parent) shown.view(), WIDTH, HEIGHT);
             failed.entered();
             shown.setMotion(false);
             return opened;
         });
         told.untilJoins().fails("node2/join-server").ends(Event.Outcome.FAILED);
-        Ui.await("it has failed", () -> stage.getScene().lookup("#run-card-retry") != null && !find(stage, "#run-card-retry").isDisabled());
+        Ui.await(
+                "it has failed",
+                () -> stage.getScene().lookup("#run-card-retry") != null
+                        && !find(stage, "#run-card-retry").isDisabled());
         assertFalse(Ui.get(() -> find(stage, "#run-retry").getParent().isVisible()), "each button once");
         Ui.run(() -> failed.select(0));
         assertTrue(Ui.get(() -> find(stage, "#run-retry").getParent().isVisible()), "and always within reach");
         Ui.run(() -> ((Button) find(stage, "#run-report")).fire());
-        assertEquals(List.of(), Ui.get(() -> Accessible.nameless(stage.getScene().getRoot())));
+        assertEquals(
+                List.of(), Ui.get(() -> Accessible.nameless(stage.getScene().getRoot())));
         String read = Ui.get(() -> ((TextInputControl) find(stage, "#report-text")).getText());
         assertTrue(read.contains("problem: step-timeout"), read);
         // The picture is the same in each release.
-        Ui.run(() -> ((TextInputControl) find(stage, "#report-text")).setText(read.replace("version: " + HearthRelease.version(), "version: 1.0.0")));
+        Ui.run(() -> ((TextInputControl) find(stage, "#report-text"))
+                .setText(read.replace("version: " + HearthRelease.version(), "version: 1.0.0")));
         Screenshots.both(stage, "run-report", theme -> {});
         Ui.run(() -> ((Button) find(stage, "#report-cancel")).fire());
         assertTrue(Ui.get(() -> stage.getScene().lookup("#report-dialog") == null));

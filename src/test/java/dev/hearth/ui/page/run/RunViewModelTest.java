@@ -88,17 +88,23 @@ class RunViewModelTest {
     void aWaitSaysWhatIsPolledWhatItAnsweredAndHowLong() {
         model.entered();
         story.untilJoins().joining("node2/join-server", 3);
-        assertEquals(story.ordinal("node2/join-server"), model.selectedProperty().get());
+        assertEquals(
+                story.ordinal("node2/join-server"), model.selectedProperty().get());
         StepDetail detail = model.detailProperty().get().orElseThrow();
         assertEquals(StepStatus.VERIFYING, detail.status());
-        assertEquals("polling Node node2, last answer Ready=True EtcdIsVoter=False, 0:10 of usually 0:45", fact(detail, "wait"));
+        assertEquals(
+                "polling Node node2, last answer Ready=True EtcdIsVoter=False, 0:10 of usually 0:45",
+                fact(detail, "wait"));
         assertEquals("Node absent", fact(detail, "why"));
         assertTrue(fact(detail, "after").contains(texts.get("edge.learner")), fact(detail, "after"));
         assertFalse(detail.slow());
         story.after(90);
         model.tick();
-        assertTrue(model.detailProperty().get().orElseThrow().slow(), "longer than usual is said, long before it fails");
-        assertTrue(model.nowProperty().get().contains("1:40 of usually 0:45"), model.nowProperty().get());
+        assertTrue(
+                model.detailProperty().get().orElseThrow().slow(), "longer than usual is said, long before it fails");
+        assertTrue(
+                model.nowProperty().get().contains("1:40 of usually 0:45"),
+                model.nowProperty().get());
     }
 
     @Test
@@ -108,16 +114,30 @@ class RunViewModelTest {
         int ordinal = story.ordinal("node2/join-server");
         List<String> heard = new ArrayList<>();
         model.listen((step, status) -> heard.add(step + " " + status + " " + model.cause(step)));
-        Problem suspect = Problem.blocking(ProblemCode.IMAGE_UNREACHABLE, Map.of("image", "registry.example/x:1", "node", "node2"));
+        Problem suspect = Problem.blocking(
+                ProblemCode.IMAGE_UNREACHABLE, Map.of("image", "registry.example/x:1", "node", "node2"));
         String title = texts.get("problem.image-unreachable.title");
         story.waits("node2/join-server", 2, suspect).waits("node2/join-server", 3, suspect);
-        assertEquals(title, model.detailProperty().get().orElseThrow().hindrance().orElseThrow().title());
-        assertEquals(Optional.empty(), model.detailProperty().get().orElseThrow().problem(), "it has not failed");
+        assertEquals(
+                title,
+                model.detailProperty()
+                        .get()
+                        .orElseThrow()
+                        .hindrance()
+                        .orElseThrow()
+                        .title());
+        assertEquals(
+                Optional.empty(), model.detailProperty().get().orElseThrow().problem(), "it has not failed");
         story.waits("node2/join-server", 4, null);
-        assertEquals(Optional.empty(), model.detailProperty().get().orElseThrow().hindrance());
-        assertEquals(List.of(ordinal + " VERIFYING " + title, ordinal + " VERIFYING "), heard, "each change is heard once");
+        assertEquals(
+                Optional.empty(), model.detailProperty().get().orElseThrow().hindrance());
+        assertEquals(
+                List.of(ordinal + " VERIFYING " + title, ordinal + " VERIFYING "), heard, "each change is heard once");
         story.waits("node2/join-server", 5, suspect).fails("node2/join-server");
-        assertEquals(Optional.empty(), model.detailProperty().get().orElseThrow().hindrance(), "a failure has a card of its own");
+        assertEquals(
+                Optional.empty(),
+                model.detailProperty().get().orElseThrow().hindrance(),
+                "a failure has a card of its own");
     }
 
     @Test
@@ -125,8 +145,12 @@ class RunViewModelTest {
         model.entered();
         List<Double> seen = new ArrayList<>();
         model.progressProperty().subscribe(value -> seen.add(value.doubleValue()));
-        story.untilJoins().joining("node2/join-server", 30).fails("node2/join-server").skips("node3/join-server", "node2/join-server")
-                .skips("cluster/verify", "node2/join-server").ends(Event.Outcome.FAILED);
+        story.untilJoins()
+                .joining("node2/join-server", 30)
+                .fails("node2/join-server")
+                .skips("node3/join-server", "node2/join-server")
+                .skips("cluster/verify", "node2/join-server")
+                .ends(Event.Outcome.FAILED);
         model.retry();
         story.toTheEnd();
         assertEquals(1.0, seen.getLast());
@@ -141,13 +165,20 @@ class RunViewModelTest {
         model.select(story.ordinal("node1/connect"));
         story.untilJoins();
         assertEquals(story.ordinal("node1/connect"), model.selectedProperty().get(), "what the user chose stays");
-        story.joining("node2/join-server", 2).fails("node2/join-server").skips("node3/join-server", "node2/join-server").ends(Event.Outcome.FAILED);
-        assertEquals(story.ordinal("node2/join-server"), model.selectedProperty().get());
+        story.joining("node2/join-server", 2)
+                .fails("node2/join-server")
+                .skips("node3/join-server", "node2/join-server")
+                .ends(Event.Outcome.FAILED);
+        assertEquals(
+                story.ordinal("node2/join-server"), model.selectedProperty().get());
         StepDetail detail = model.detailProperty().get().orElseThrow();
-        assertEquals(texts.get("problem.step-timeout.title"), detail.problem().orElseThrow().title());
+        assertEquals(
+                texts.get("problem.step-timeout.title"),
+                detail.problem().orElseThrow().title());
         assertTrue(detail.said().startsWith("x509"));
         model.select(story.ordinal("node3/join-server"));
-        assertEquals("Join as a server, node2", fact(model.detailProperty().get().orElseThrow(), "blocked"));
+        assertEquals(
+                "Join as a server, node2", fact(model.detailProperty().get().orElseThrow(), "blocked"));
         assertEquals(Phase.FAILED, model.phaseProperty().getValue());
         assertTrue(model.mayGoBack().getValue());
         assertEquals(PageLogic.HIDDEN, model.primaryText().getValue());
@@ -202,7 +233,9 @@ class RunViewModelTest {
     void theEndIsHandedToTheNextPage() {
         model.entered();
         story.toTheEnd();
-        assertEquals(Event.Outcome.READY, story.draft.ranProperty().get().orElseThrow().outcome().orElseThrow());
+        assertEquals(
+                Event.Outcome.READY,
+                story.draft.ranProperty().get().orElseThrow().outcome().orElseThrow());
         assertEquals(texts.get("run.show-proof"), model.primaryText().getValue());
     }
 
@@ -255,7 +288,9 @@ class RunViewModelTest {
     @Test
     void theLogKeepsALineForEachActionAndFilters() {
         model.entered();
-        story.starts().does("node1/connect", "ssh hearth@192.168.5.11").does("node2/connect", "ssh hearth@192.168.5.12");
+        story.starts()
+                .does("node1/connect", "ssh hearth@192.168.5.11")
+                .does("node2/connect", "ssh hearth@192.168.5.12");
         assertEquals(7, model.log().visible().size(), "start, and for each step: acting, its output, done");
         model.log().filter(new LogFilter("node2", "", Level.OUTPUT, "", ""), false);
         assertTrue(model.log().visible().stream().allMatch(line -> line.step().startsWith("node2/")));
@@ -274,7 +309,9 @@ class RunViewModelTest {
         assertTrue(model.log().visible().stream().noneMatch(line -> line.text().contains("what a machine said")));
         assertTrue(model.log().visible().size() > 1);
         model.log().filter(new LogFilter("", "", Level.PROBLEM, "", ""), false);
-        assertEquals(List.of("node1/connect"), model.log().visible().stream().map(line -> line.step()).toList());
+        assertEquals(
+                List.of("node1/connect"),
+                model.log().visible().stream().map(line -> line.step()).toList());
         String part = story.plan().info(story.ordinal("node1/connect")).component();
         model.log().filter(new LogFilter("", part, Level.OUTPUT, "", ""), false);
         assertEquals(2, model.log().visible().size(), "all but the start of the run");
@@ -287,7 +324,9 @@ class RunViewModelTest {
         model.entered();
         story.starts().finds("node2/connect", Unreached.evidence("node2"));
         story.ends(Event.Outcome.READY);
-        assertTrue(model.nowProperty().get().endsWith(texts.get("removal.returns", Map.of("node", "node2"))), model.nowProperty().get());
+        assertTrue(
+                model.nowProperty().get().endsWith(texts.get("removal.returns", Map.of("node", "node2"))),
+                model.nowProperty().get());
     }
 
     @Test
@@ -302,7 +341,10 @@ class RunViewModelTest {
     @Test
     void theReportHoldsFactsOfEveryStep() {
         model.entered();
-        story.untilJoins().joining("node2/join-server", 2).fails("node2/join-server").ends(Event.Outcome.FAILED);
+        story.untilJoins()
+                .joining("node2/join-server", 2)
+                .fails("node2/join-server")
+                .ends(Event.Outcome.FAILED);
         RunReport report = model.report(step -> List.of()).orElseThrow();
         assertEquals("hearth-homelab-report.txt", report.name());
         for (int i = 0; i < story.plan().size(); i++) {
@@ -321,7 +363,9 @@ class RunViewModelTest {
         story.draft.set(ClusterDraft.empty().withAccepted(Set.of("res.disk/node2")));
         story.draft.preparedProperty().set(Optional.of(story.prepared));
         model.entered();
-        story.starts().says("node1/connect", "somebody printed canary-sudo").does("node1/connect", "evidence canary-sudo");
+        story.starts()
+                .says("node1/connect", "somebody printed canary-sudo")
+                .does("node1/connect", "evidence canary-sudo");
         String text = model.report(step -> List.of()).orElseThrow().text();
         assertTrue(text.contains("accepted findings\n  res.disk/node2\n"), text);
         assertTrue(text.contains("somebody printed ***"), text);
@@ -337,19 +381,39 @@ class RunViewModelTest {
         while (told.size() < 250_000) {
             List<dev.hearth.ui.Workbench.LogLine> batch = new ArrayList<>();
             for (int i = random.nextInt(9_000); i >= 0; i--) {
-                batch.add(new dev.hearth.ui.Workbench.LogLine(Story.START, random.nextBoolean() ? "a/x" : "b/x", "", Level.OUTPUT, "line " + (told.size() + batch.size())));
+                batch.add(new dev.hearth.ui.Workbench.LogLine(
+                        Story.START,
+                        random.nextBoolean() ? "a/x" : "b/x",
+                        "",
+                        Level.OUTPUT,
+                        "line " + (told.size() + batch.size())));
             }
             told.addAll(batch);
             log.add(batch);
             int kept = log.all().size();
-            assertTrue(kept <= LogModel.CAPACITY * 11 / 10 && (kept == told.size() || kept >= LogModel.CAPACITY), "kept " + kept + " of " + told.size());
-            assertEquals(told.subList(told.size() - kept, told.size()).stream().filter(line -> line.step().startsWith("a")).count(), log.visible().size());
+            assertTrue(
+                    kept <= LogModel.CAPACITY * 11 / 10 && (kept == told.size() || kept >= LogModel.CAPACITY),
+                    "kept " + kept + " of " + told.size());
+            assertEquals(
+                    told.subList(told.size() - kept, told.size()).stream()
+                            .filter(line -> line.step().startsWith("a"))
+                            .count(),
+                    log.visible().size());
         }
         assertEquals(told.getLast().text(), log.all().getLast().text());
-        assertEquals(told.stream().filter(line -> line.step().startsWith("a")).toList().getLast(), log.visible().getLast().line());
+        assertEquals(
+                told.stream()
+                        .filter(line -> line.step().startsWith("a"))
+                        .toList()
+                        .getLast(),
+                log.visible().getLast().line());
     }
 
     private static String fact(StepDetail detail, String kind) {
-        return detail.facts().stream().filter(fact -> fact.kind().equals(kind)).map(Fact::text).findFirst().orElse("no " + kind + " in " + detail);
+        return detail.facts().stream()
+                .filter(fact -> fact.kind().equals(kind))
+                .map(Fact::text)
+                .findFirst()
+                .orElse("no " + kind + " in " + detail);
     }
 }

@@ -45,11 +45,24 @@ class TakeOverTest {
         failsBy(ProblemCode.CLUSTER_LOCK_STALE);
         Ui.await("it is offered", () -> shown(stage, "run-card-take-over"));
         assertTrue(shown(stage, "run-card-retry"));
-        assertEquals(List.of("run-card-take-over"), Ui.get(() -> Stream.of("run-card-take-over", "run-card-retry")
-                .filter(id -> stage.getScene().lookup("#" + id).getStyleClass().contains(Styles.ACCENT)).toList()), "Retry would fail again");
+        assertEquals(
+                List.of("run-card-take-over"),
+                Ui.get(() -> Stream.of("run-card-take-over", "run-card-retry")
+                        .filter(id -> stage.getScene()
+                                .lookup("#" + id)
+                                .getStyleClass()
+                                .contains(Styles.ACCENT))
+                        .toList()),
+                "Retry would fail again");
         assertFalse(shown(stage, "run-take-over") || shown(stage, "run-retry"), "each button once");
-        assertEquals(List.of(ProblemCode.CLUSTER_LOCK_STALE), codes(), "it is said once, whatever figures each step was told");
-        assertEquals(Optional.of("Connect and pin the host key"), Ui.get(() -> Hint.of(stage.getScene().lookup("#run-steps .tree-cell:selected"))), "its name is cut there");
+        assertEquals(
+                List.of(ProblemCode.CLUSTER_LOCK_STALE),
+                codes(),
+                "it is said once, whatever figures each step was told");
+        assertEquals(
+                Optional.of("Connect and pin the host key"),
+                Ui.get(() -> Hint.of(stage.getScene().lookup("#run-steps .tree-cell:selected"))),
+                "its name is cut there");
         Screenshots.both(stage, "run-lock-stale", theme -> {});
 
         press(stage, "run-card-take-over");
@@ -88,8 +101,12 @@ class TakeOverTest {
         story.notTaken = Optional.of(locked(ProblemCode.CLUSTER_BUSY, "node1", 4));
         press(stage, "run-card-take-over");
         Ui.await("it is alive", () -> codes().equals(List.of(ProblemCode.CLUSTER_BUSY)));
-        assertEquals(texts.get("problem.cluster-busy.title"), Ui.get(() -> ((Labeled) stage.getScene().lookup("#run-problem-title")).getText()));
-        assertTrue(Ui.get(() -> shown(stage, "run-card-retry") && !shown(stage, "run-take-over") && !shown(stage, "run-card-take-over")));
+        assertEquals(
+                texts.get("problem.cluster-busy.title"),
+                Ui.get(() -> ((Labeled) stage.getScene().lookup("#run-problem-title")).getText()));
+        assertTrue(Ui.get(() -> shown(stage, "run-card-retry")
+                && !shown(stage, "run-take-over")
+                && !shown(stage, "run-card-take-over")));
         assertEquals(1, story.starts.size());
         Ui.run(stage::close);
     }
@@ -99,7 +116,8 @@ class TakeOverTest {
         Stage stage = open(Theme.LIGHT);
         failsBy(ProblemCode.CLUSTER_LOCK_STALE);
         Ui.await("it is offered", () -> shown(stage, "run-card-take-over"));
-        story.notTaken = Optional.of(Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.11", "port", "22")));
+        story.notTaken = Optional.of(
+                Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.11", "port", "22")));
         press(stage, "run-card-take-over");
         Ui.await("it is said", () -> model.noticeProperty().get().contains("192.168.5.11"));
         assertTrue(Ui.get(() -> shown(stage, "run-card-take-over")));
@@ -122,9 +140,18 @@ class TakeOverTest {
     private Stage open(Theme theme) {
         model = new RunViewModel(story.bench(), story.draft, texts, story::now, new FrameRelay());
         story.draft.preparedProperty().set(Optional.of(story.prepared));
-        TakeOver takeOver = new TakeOver(model, story.bench(), UiThread.executor(), task -> Thread.ofVirtual().start(task));
+        TakeOver takeOver = new TakeOver(
+                model,
+                story.bench(),
+                UiThread.executor(),
+                task -> Thread.ofVirtual().start(task));
         return Ui.get(() -> {
-            RunPage page = new RunPage(model, takeOver, story.keys(), new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run), new Reporting(model, desktop, Runnable::run, Runnable::run));
+            RunPage page = new RunPage(
+                    model,
+                    takeOver,
+                    story.keys(),
+                    new Causes(model, story.draft, story.bench(), Runnable::run, Runnable::run),
+                    new Reporting(model, desktop, Runnable::run, Runnable::run));
             Stage stage = Screenshots.show(theme, (Parent) page.view(), 1035, 690);
             model.entered();
             page.setMotion(false);
@@ -134,17 +161,32 @@ class TakeOverTest {
 
     /** As the steps are told that begin together: each by a server of its own, a moment later. */
     private void failsBy(ProblemCode code) {
-        story.starts().fails("desktop/download-installer", locked(code, "node1", 1834)).fails("node1/connect", locked(code, "node2", 1835))
-                .fails("node2/connect", locked(code, "node1", 1835)).ends(Event.Outcome.FAILED);
+        story.starts()
+                .fails("desktop/download-installer", locked(code, "node1", 1834))
+                .fails("node1/connect", locked(code, "node2", 1835))
+                .fails("node2/connect", locked(code, "node1", 1835))
+                .ends(Event.Outcome.FAILED);
     }
 
     private static Problem locked(ProblemCode code, String host, int seconds) {
-        return Problem.blocking(code, Map.of("host", host, "owner", "ann@laptop", "since", "2026-11-22T11:20:00Z", "seconds", String.valueOf(seconds),
-                "path", "/var/lib/hearth/homelab.lock"));
+        return Problem.blocking(
+                code,
+                Map.of(
+                        "host",
+                        host,
+                        "owner",
+                        "ann@laptop",
+                        "since",
+                        "2026-11-22T11:20:00Z",
+                        "seconds",
+                        String.valueOf(seconds),
+                        "path",
+                        "/var/lib/hearth/homelab.lock"));
     }
 
     private List<ProblemCode> codes() {
-        return Ui.get(() -> model.problems().getValue().stream().map(Problem::code).toList());
+        return Ui.get(
+                () -> model.problems().getValue().stream().map(Problem::code).toList());
     }
 
     /** With all that it stands in. */

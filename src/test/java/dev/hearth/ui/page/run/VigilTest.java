@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class VigilTest {
     private final Story story = new Story(3);
     private final FakeDesktop desktop = new FakeDesktop();
-    private final RunViewModel model = new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new AtOnce());
+    private final RunViewModel model =
+            new RunViewModel(story.bench(), story.draft, Texts.in(Locale.ENGLISH), story::now, new AtOnce());
 
     @Test
     void theComputerStaysAwakeInARunAndItsEndIsTold() {

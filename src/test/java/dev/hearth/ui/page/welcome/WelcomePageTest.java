@@ -29,11 +29,21 @@ class WelcomePageTest {
         TestWindow window = Ui.get(() -> TestWindow.on(bench));
         Stage stage = Ui.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), 1024, 700));
         Screenshots.settle(stage);
-        List<Double> lefts = Ui.get(() -> stage.getScene().getRoot().lookupAll("#recent .h-state").stream().map(state -> state.localToScene(0, 0).getX()).toList());
+        List<Double> lefts = Ui.get(() -> stage.getScene().getRoot().lookupAll("#recent .h-state").stream()
+                .map(state -> state.localToScene(0, 0).getX())
+                .toList());
         assertEquals(3, lefts.size());
         assertEquals(1, lefts.stream().distinct().count(), lefts::toString);
-        assertTrue(Ui.get(() -> stage.getScene().lookup("#open-home .h-strong").getLayoutBounds().getWidth() <= 240));
-        assertEquals(List.of(Optional.empty(), Optional.of(longest)), Ui.get(() -> List.of(Hint.of(stage.getScene().lookup("#open-home")), Hint.of(stage.getScene().lookup("#open-" + longest)))));
+        assertTrue(Ui.get(() -> stage.getScene()
+                        .lookup("#open-home .h-strong")
+                        .getLayoutBounds()
+                        .getWidth()
+                <= 240));
+        assertEquals(
+                List.of(Optional.empty(), Optional.of(longest)),
+                Ui.get(() -> List.of(
+                        Hint.of(stage.getScene().lookup("#open-home")),
+                        Hint.of(stage.getScene().lookup("#open-" + longest)))));
         Ui.run(stage::close);
     }
 

@@ -48,7 +48,9 @@ class WelcomeViewModelTest {
     private WelcomeViewModel welcome() {
         DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
         WelcomeViewModel model = new WelcomeViewModel(
-                new PageContext(bench, draft, TEXTS, Runnable::run, Runnable::run, () -> Samples.NOW), desktop, () -> {});
+                new PageContext(bench, draft, TEXTS, Runnable::run, Runnable::run, () -> Samples.NOW),
+                desktop,
+                () -> {});
         model.onBegin(opening -> {
             begun.add(opening.draft());
             kept.add(opening.kept().map(ClusterDraft::name));
@@ -67,11 +69,17 @@ class WelcomeViewModelTest {
         Files.writeString(store.folder("newer").resolve("draft.yaml"), "schema: 2\nname: newer\n");
         bench.clusters = store;
         welcome.entered();
-        assertEquals(List.of("fine"), welcome.recentProperty().get().stream().map(Saved::name).toList());
-        assertEquals(List.of(ProblemCode.STORE_CORRUPT, ProblemCode.STORE_NEWER), welcome.unreadProperty().get().stream().map(Problem::code).toList());
+        assertEquals(
+                List.of("fine"),
+                welcome.recentProperty().get().stream().map(Saved::name).toList());
+        assertEquals(
+                List.of(ProblemCode.STORE_CORRUPT, ProblemCode.STORE_NEWER),
+                welcome.unreadProperty().get().stream().map(Problem::code).toList());
         assertFalse(welcome.unreadProperty().get().stream().anyMatch(Problem::blocks));
         ProblemText damaged = ProblemText.of(welcome.unreadProperty().get().getFirst(), TEXTS);
-        assertEquals(List.of(true, true), List.of(damaged.fix().contains(".corrupt-"), damaged.found().contains("damaged")));
+        assertEquals(
+                List.of(true, true),
+                List.of(damaged.fix().contains(".corrupt-"), damaged.found().contains("damaged")));
     }
 
     @Test
@@ -106,10 +114,15 @@ class WelcomeViewModelTest {
         bench.past.put("home", Samples.cutOff(Samples.NOW));
         welcome.entered();
         assertEquals(Map.of("home", Samples.NOW), welcome.begunProperty().get());
-        welcome.recentProperty().get().stream().sorted(Comparator.comparing(Saved::name)).forEach(welcome::open);
+        welcome.recentProperty().get().stream()
+                .sorted(Comparator.comparing(Saved::name))
+                .forEach(welcome::open);
         store.built("home", Samples.NOW);
         welcome.entered();
-        assertEquals(Map.of(), welcome.begunProperty().get(), "an errand that was cut off does not take back that it stands");
+        assertEquals(
+                Map.of(),
+                welcome.begunProperty().get(),
+                "an errand that was cut off does not take back that it stands");
         assertEquals(List.of(Stage.PLANNED, Stage.BEGUN), stages);
     }
 
@@ -142,9 +155,15 @@ class WelcomeViewModelTest {
     void aPlanFileWithMistakesIsNotBegunWithAndEachIsNamedAtItsField() throws Exception {
         open("name: home\ncolour: red\nnodes: 3\nnetwork: {vip: [1, 2]}\n");
         assertEquals(List.of(), begun);
-        assertEquals(List.of(ProblemCode.KEY_UNKNOWN, ProblemCode.TYPE_WRONG, ProblemCode.TYPE_WRONG), codes().stream().sorted().toList());
-        assertEquals(List.of("colour", "network.vip", "nodes"),
-                welcome.problems().getValue().stream().map(problem -> problem.field().path()).sorted().toList());
+        assertEquals(
+                List.of(ProblemCode.KEY_UNKNOWN, ProblemCode.TYPE_WRONG, ProblemCode.TYPE_WRONG),
+                codes().stream().sorted().toList());
+        assertEquals(
+                List.of("colour", "network.vip", "nodes"),
+                welcome.problems().getValue().stream()
+                        .map(problem -> problem.field().path())
+                        .sorted()
+                        .toList());
         open("name: home\n");
         assertEquals(List.of(), codes());
         assertEquals(List.of("home"), begun.stream().map(ClusterDraft::name).toList());
