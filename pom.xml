@@ -32,18 +32,24 @@
     <aws.version>2.54.13</aws.version>
     <errorprone.version>2.50.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
+    <palantir.version>2.103.0</palantir.version>
+    <surefire.version>3.6.1</surefire.version>
 
-    <!-- Headless UI tests. A real display: -Dfx.test.args="-Dprism.order=sw" -->
+    <!-- UI tests run headless. To watch them on a display: -Dfx.test.args="-Dprism.order=sw" -->
     <fx.test.args>-Dglass.platform=Headless -Dprism.order=sw -Djavafx.animation.pulse=10 -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=1</fx.test.args>
-    <!-- The optimising compiler only for what is hot for long, as keys are: a test is over before most of its work
-         pays. -->
+    <!-- Use the C2 compiler only for code that stays hot, such as key generation. Most tests end before C2 pays
+         off. -->
     <test.jvm.args>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=384m -XX:+DisableExplicitGC -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=200000</test.jvm.args>
+    <test.args>${test.jvm.args} ${fx.test.args} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Djava.awt.headless=true</test.args>
     <test.groups/>
     <test.excluded.groups>lab,desk,bench</test.excluded.groups>
     <argLine/>
+    <!-- One fork per core of a two-core machine, plus one because some tests wait for timeouts. -->
     <test.forks>3</test.forks>
     <jvm.args/>
     <app.args/>
+
+    <format.args>-XX:+UseParallelGC -XX:TieredStopAtLevel=1 --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</format.args>
   </properties>
 
   <dependencyManagement>
@@ -67,7 +73,7 @@
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
-      <!-- AtlantaFX and others ask for older ones -->
+      <!-- AtlantaFX and other libraries depend on older JavaFX versions. -->
       <dependency>
         <groupId>org.openjfx</groupId>
         <artifactId>javafx-base</artifactId>
@@ -121,8 +127,7 @@
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-httpclient-vertx</artifactId>
         </exclusion>
-        <!-- models of objects that Hearth neither makes nor reads; without them here, every test runs as the
-             packages do -->
+        <!-- Models that Hearth does not use. Excluding them here gives tests the same class path as the packages. -->
         <exclusion>
           <groupId>io.fabric8</groupId>
           <artifactId>kubernetes-model-admissionregistration</artifactId>
@@ -267,7 +272,7 @@
       <version>${sshd.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- Ed25519 for the test server; Hearth itself has it from the JDK -->
+    <!-- Ed25519 for the test SSH server. Hearth itself uses the JDK's implementation. -->
     <dependency>
       <groupId>net.i2p.crypto</groupId>
       <artifactId>eddsa</artifactId>
@@ -305,7 +310,8 @@
             </goals>
           </execution>
         </executions>
-        <!-- Never: also with Maven on 25, so that exec:exec takes the toolchain's java and not the first of PATH -->
+        <!-- Select a toolchain even when Maven runs on JDK 25, so that exec:exec does not use the first java on the
+             PATH. -->
         <configuration>
           <version>[${jdk.version},)</version>
           <useJdk>Never</useJdk>
@@ -360,68 +366,143 @@
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>
       </plugin>
-      <!-- The sources are checked after the compile phase, for tests and packages: who only runs Hearth does not
-           wait for it. The compiler plugin knows what was compiled, not whether it passed: unless it did since the
-           last change, what it knows is deleted. -->
+
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <version>3.2.0</version>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.16.0</version>
+        <configuration>
+          <fork>true</fork>
+          <parameters>true</parameters>
+          <showWarnings>true</showWarnings>
+          <proc>none</proc>
+          <compilerArgs>
+            <!-- javac ends before the C2 compiler pays off. These options halve its run time. -->
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xmn256m</arg>
+          </compilerArgs>
+        </configuration>
+      </plugin>
+      <!-- Unit tests: classes named *Test. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <configuration>
+          <useModulePath>false</useModulePath>
+          <trimStackTrace>false</trimStackTrace>
+          <groups>${test.groups}</groups>
+          <excludedGroups>${test.excluded.groups}</excludedGroups>
+          <forkCount>${test.forks}</forkCount>
+          <argLine>@{argLine} ${test.args}</argLine>
+        </configuration>
+      </plugin>
+      <!-- Adapter, UI and whole-application tests: classes named *IT. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <version>${surefire.version}</version>
+        <configuration>
+          <useModulePath>false</useModulePath>
+          <trimStackTrace>false</trimStackTrace>
+          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
+          <groups>${test.groups}</groups>
+          <excludedGroups>${test.excluded.groups}</excludedGroups>
+          <forkCount>${test.forks}</forkCount>
+          <argLine>@{argLine} ${test.args}</argLine>
+        </configuration>
         <executions>
           <execution>
-            <id>unchecked</id>
-            <phase>process-classes</phase>
             <goals>
-              <goal>run</goal>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
-            <configuration>
-              <target xmlns:unless="ant:unless">
-                <uptodate property="checked" targetfile="target/checked">
-                  <srcfiles dir="src/main/java"/>
-                  <srcfiles dir="." includes="pom.xml"/>
-                </uptodate>
-                <delete unless:set="checked" dir="target/maven-status/maven-compiler-plugin/compile/checks"/>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>checked</id>
-            <phase>generate-test-sources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <touch file="target/checked"/>
-              </target>
-            </configuration>
           </execution>
         </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
-        <!-- A compiler is over before optimising itself pays: half of its time. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>3.5.1</version>
         <configuration>
-          <fork>true</fork>
-          <parameters>true</parameters>
-          <showWarnings>true</showWarnings>
-          <compilerArgs>
-            <arg>-J-XX:TieredStopAtLevel=1</arg>
-            <arg>-J-XX:+UseSerialGC</arg>
-          </compilerArgs>
+          <archive>
+            <manifest>
+              <mainClass>${main.class}</mainClass>
+            </manifest>
+          </archive>
+        </configuration>
+      </plugin>
+      <!-- Software bill of materials for the packages. Called by installers/build. -->
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.1</version>
+        <configuration>
+          <schemaVersion>1.6</schemaVersion>
+          <outputFormat>json</outputFormat>
+          <outputName>hearth.cdx</outputName>
+          <includeTestScope>false</includeTestScope>
+          <includeBomSerialNumber>false</includeBomSerialNumber>
+        </configuration>
+      </plugin>
+      <!-- "mvn -q compile exec:exec" runs Hearth. Pass arguments with -Dapp.args="apply FILE". -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.4</version>
+        <!-- Hearth needs the terminal itself to prompt for passwords. -->
+        <configuration>
+          <executable>java</executable>
+          <inheritIo>true</inheritIo>
+          <commandlineArgs>${jvm.args} --enable-native-access=javafx.graphics,ALL-UNNAMED --module-path %classpath --add-modules javafx.controls -classpath %classpath ${main.class} ${app.args}</commandlineArgs>
         </configuration>
         <executions>
+          <!-- "mvn validate exec:exec@format" formats the Java sources. -->
           <execution>
-            <id>checks</id>
-            <phase>process-classes</phase>
+            <id>format</id>
             <goals>
-              <goal>compile</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
-              <!-- The checks take longer than the compiler, and have a second core for what optimises them. -->
-              <proc>none</proc>
+              <includePluginDependencies>true</includePluginDependencies>
+              <commandlineArgs>${format.args} -classpath %classpath src/build/Format.java apply</commandlineArgs>
+            </configuration>
+          </execution>
+          <execution>
+            <id>check-format</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <includePluginDependencies>true</includePluginDependencies>
+              <commandlineArgs>${format.args} -classpath %classpath src/build/Format.java check</commandlineArgs>
+            </configuration>
+          </execution>
+        </executions>
+        <dependencies>
+          <dependency>
+            <groupId>com.palantir.javaformat</groupId>
+            <artifactId>palantir-java-format</artifactId>
+            <version>${palantir.version}</version>
+          </dependency>
+        </dependencies>
+      </plugin>
+    </plugins>
+  </build>
+
+  <profiles>
+    <!-- Error Prone on all code and NullAway on the main code, with warnings as errors: mvn clean verify -Pstrict.
+         This is a profile because the checks triple the compile time. -->
+    <profile>
+      <id>strict</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
               <compilerArgs combine.self="override">
                 <arg>-J-XX:+UseParallelGC</arg>
                 <arg>-J-Xms1g</arg>
@@ -429,9 +510,7 @@
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>--should-stop=ifNoError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -456,66 +535,29 @@
                 </path>
               </annotationProcessorPaths>
             </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
-        <configuration>
-          <useModulePath>false</useModulePath>
-          <trimStackTrace>false</trimStackTrace>
-          <groups>${test.groups}</groups>
-          <excludedGroups>${test.excluded.groups}</excludedGroups>
-          <!-- two for two cores, and one because some wait for time to pass; what stands on one machine or measures
-               it goes alone -->
-          <forkCount>${test.forks}</forkCount>
-          <argLine>@{argLine} ${test.jvm.args} ${fx.test.args} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Djava.awt.headless=true</argLine>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.1</version>
-        <configuration>
-          <archive>
-            <manifest>
-              <mainClass>${main.class}</mainClass>
-            </manifest>
-          </archive>
-        </configuration>
-      </plugin>
-      <!-- what the packages hold, for whoever looks for a vulnerable library: installers/build calls it -->
-      <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
-        <configuration>
-          <schemaVersion>1.6</schemaVersion>
-          <outputFormat>json</outputFormat>
-          <outputName>hearth.cdx</outputName>
-          <includeTestScope>false</includeTestScope>
-          <includeBomSerialNumber>false</includeBomSerialNumber>
-        </configuration>
-      </plugin>
-      <!-- mvn -q compile exec:exec runs Hearth; -Dapp.args="apply FILE" hands it arguments -->
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
-        <!-- the terminal itself, because Hearth asks for passwords there -->
-        <configuration>
-          <executable>java</executable>
-          <inheritIo>true</inheritIo>
-          <commandlineArgs>${jvm.args} --enable-native-access=javafx.graphics,ALL-UNNAMED --module-path %classpath --add-modules javafx.controls -classpath %classpath ${main.class} ${app.args}</commandlineArgs>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
-
-  <profiles>
-    <!-- Against real machines: mvn -q verify -Plab -Dhearth.lab=FOLDER-OF-THE-LAB -->
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepCompilingTestOnlyCode</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- End-to-end tests on the lab's nodes. See docs/testing.md. -->
     <profile>
       <id>lab</id>
       <properties>
@@ -524,7 +566,7 @@
         <test.forks>1</test.forks>
       </properties>
     </profile>
-    <!-- Single adapters against the lab's machines: run it at the lab's desk, where their network is -->
+    <!-- Adapter tests against the lab's services. They run inside the lab's network. See docs/testing.md. -->
     <profile>
       <id>desk</id>
       <properties>
@@ -533,7 +575,7 @@
         <test.forks>1</test.forks>
       </properties>
     </profile>
-    <!-- Benchmarks print figures and assert none: mvn -q verify -Pbench -->
+    <!-- Benchmarks, which print figures and assert none: mvn -q test -Pbench -->
     <profile>
       <id>bench</id>
       <properties>
@@ -542,7 +584,7 @@
         <test.forks>1</test.forks>
       </properties>
     </profile>
-    <!-- What the tests reach: mvn verify -Pcoverage, then target/site/jacoco -->
+    <!-- Coverage report in target/site/jacoco: mvn verify -Pcoverage -->
     <profile>
       <id>coverage</id>
       <build>
@@ -569,7 +611,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Mutations of the pure rooms, with Maven itself on JDK 25: mvn -Ppit test-compile org.pitest:pitest-
+    <!-- Mutation tests of the domain, with Maven itself on JDK 25: mvn -Ppit test-compile org.pitest:pitest-
          maven:mutationCoverage -->
     <profile>
       <id>pit</id>
