@@ -141,7 +141,7 @@ class TextsTest {
     /** Named, and nothing else in braces: what is no place would stay on the screen. */
     private static Set<String> places(String text) {
         Set<String> places = new TreeSet<>();
-        Matcher place = Pattern.compile("\\{([^}]*)}?").matcher(text);
+        Matcher place = Pattern.compile("\\{([^}|]*)[^}]*}?").matcher(text);
         while (place.find()) {
             places.add(place.group(1));
         }

@@ -8,8 +8,10 @@ import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Texts by key in one language. Places are named, as in {@code {node} does not answer}; a text is never taken apart or
@@ -17,7 +19,7 @@ import java.util.regex.Pattern;
  */
 public final class Texts {
     private static final List<String> BUNDLES = List.of("ui", "steps", "problems", "evidence");
-    private static final Pattern PLACE = Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9-]*)}");
+    private static final Pattern PLACE = Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9-]*)(?:\\|([^|{}]*)\\|([^|{}]*))?}");
     private final List<ResourceBundle> bundles;
 
     private final UnaryOperator<String> dress;
@@ -54,7 +56,21 @@ public final class Texts {
     /** The text with its places filled; a place without a value stays as it is written, to be seen. */
     public String get(String key, Map<String, String> values) {
         Matcher places = PLACE.matcher(get(key));
-        return places.replaceAll(match -> Matcher.quoteReplacement(values.getOrDefault(match.group(1), match.group())));
+        return places.replaceAll(match -> Matcher.quoteReplacement(fill(match, values.get(match.group(1)))));
+    }
+
+    /**
+     * Returns the replacement for one placeholder. The form <code>{count|node|nodes}</code> selects the singular for
+     * the value 1 and the plural otherwise, which is the rule in both English and German.
+     */
+    private static String fill(MatchResult placeholder, @Nullable String value) {
+        if (value == null) {
+            return placeholder.group();
+        }
+        if (placeholder.group(2) == null) {
+            return value;
+        }
+        return placeholder.group(value.equals("1") ? 2 : 3);
     }
 
     public boolean has(String key) {
