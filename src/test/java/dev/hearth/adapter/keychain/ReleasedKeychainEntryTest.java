@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.keychain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hearth.adapter.store.FolderClusterStore;
+import dev.hearth.compatibility.Fixtures;
+import dev.hearth.domain.cluster.Passwords;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Reads the released keychain entry. Unlike the other compatibility tests, it needs access to this package. */
+class ReleasedKeychainEntryTest {
+    @Test
+    void recallsSecretsOnlyForTheHostsTheyWereStoredFor(@TempDir Path directory) throws Exception {
+        FolderClusterStore clusters = new FolderClusterStore(Fixtures.copy("data/clusters", directory));
+        Vault vault = new SingleEntryVault("home-1187843b", Files.readString(Fixtures.path("keychain-entry.json")));
+
+        Map<SecretRef, Secret> secrets = Passwords.recalled(
+                new SystemKeychain(clusters, vault).read("home").orElseThrow(), clusters.load("home"));
+
+        assertEquals(Secret.of("practice"), secrets.get(SecretRef.sshPassword("node1")));
+        assertEquals(Secret.of("practice"), secrets.get(SecretRef.sudoPassword("node3")));
+        assertEquals(Secret.of("throw-away DNS credential"), secrets.get(SecretRef.dnsCredential()));
+        assertEquals(Secret.of("throw-away Git token"), secrets.get(SecretRef.gitToken()));
+        assertEquals(Secret.of("throw-away kit passphrase for fixtures"), secrets.get(SecretRef.recoveryPassphrase()));
+        assertFalse(
+                secrets.containsKey(SecretRef.sudoPassword("node4")),
+                "node4 joined the plan after the entry was stored");
+        assertFalse(secrets.containsKey(new SecretRef("sudo-password")), "the shared password would apply to node4");
+    }
+
+    private record SingleEntryVault(String storedAccount, String storedContent) implements Vault {
+        @Override
+        public String get(String account) {
+            assertEquals(storedAccount, account);
+            return storedContent;
+        }
+
+        @Override
+        public void set(String account, String content) {
+            throw new AssertionError("reading must not write");
+        }
+
+        @Override
+        public void delete(String account) {
+            throw new AssertionError("reading must not delete");
+        }
+    }
+}

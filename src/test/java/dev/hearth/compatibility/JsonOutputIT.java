@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.hearth.port.GitRemote;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Replays the released command sequences and compares exit codes, step ids and {@code --json} output. */
+@Timeout(180)
+class JsonOutputIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void buildsPlatformWithReleasedOutputAndManifests() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
+            Scenarios.platform(cli);
+
+            assertReleasedOutput("platform", cli);
+            try (GitRemote repository = cli.repository()) {
+                assertReleasedManifests(repository.files("main"));
+            }
+        }
+    }
+
+    @Test
+    void rebuildsClusterFromReleasedKitAndRepository() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
+            Scenarios.recovery(cli);
+
+            assertReleasedOutput("recovery", cli);
+            try (GitRemote repository = cli.repository()) {
+                Set<String> paths = repository.files("main").keySet();
+                assertEquals(
+                        List.of(),
+                        Fixtures.tree("repository").keySet().stream()
+                                .filter(path -> !paths.contains(path))
+                                .toList(),
+                        "removed from the repository");
+            }
+        }
+    }
+
+    @Test
+    void runsPracticeWithReleasedOutput() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
+            Scenarios.practice(cli);
+
+            assertReleasedOutput("practice", cli);
+        }
+    }
+
+    @Test
+    void maintainsClusterWithReleasedOutput() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
+            Scenarios.maintenance(cli);
+
+            assertReleasedOutput("maintenance", cli);
+        }
+    }
+
+    @Test
+    void reportsOutageWithReleasedOutput() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
+            Scenarios.outage(cli);
+
+            assertReleasedOutput("outage", cli);
+        }
+    }
+
+    @Test
+    void reportsExpiringCertificatesWithReleasedOutput() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
+            Scenarios.expiry(cli);
+
+            assertReleasedOutput("expiry", cli);
+        }
+    }
+
+    @Test
+    void reportsFailuresWithReleasedOutput() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.CONTROL_PLANE_PLAN)) {
+            Scenarios.failures(cli);
+
+            assertReleasedOutput("failures", cli);
+        }
+    }
+
+    /** SealedSecrets are compared by path only, because their ciphertext is random. */
+    private static void assertReleasedManifests(Map<String, String> current) throws IOException {
+        YAMLMapper yaml = new YAMLMapper();
+        for (var file : Fixtures.tree("repository").entrySet()) {
+            String path = file.getKey();
+            String content = current.get(path);
+            assertNotNull(content, path);
+            if (path.endsWith(".yaml") && !path.contains("/sealedsecret-")) {
+                assertTrue(
+                        ReleasedJson.matches(yaml.readTree(file.getValue()), yaml.readTree(content)),
+                        path + " differs:\n" + content);
+            }
+        }
+    }
+
+    private static void assertReleasedOutput(String scenario, SimulatedCli cli) throws IOException {
+        assertEquals(
+                Fixtures.tree("json/" + scenario).keySet(),
+                cli.recorded().keySet().stream().map(name -> name + ".jsonl").collect(Collectors.toSet()));
+        List<String> differences = new ArrayList<>();
+        for (var output : cli.recorded().entrySet()) {
+            String fixture = "json/" + scenario + "/" + output.getKey() + ".jsonl";
+            ReleasedJson.findMissing(Fixtures.lines(fixture), output.getValue())
+                    .forEach(line -> differences.add(fixture + line));
+        }
+        assertTrue(differences.isEmpty(), () -> String.join("\n", differences));
+    }
+}

@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.adapter.kit.AgeKits;
+import dev.hearth.adapter.store.YamlPlanFiles;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.GitRemote;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the released recovery kit, and the released files that only a command's behavior reveals. */
+@Timeout(180)
+class ReleasedClusterStateIT {
+    @TempDir
+    Path directory;
+
+    @Test
+    void opensRecoveryKit() throws Exception {
+        Map<String, Secret> kit = new AgeKits(directory)
+                .read(Fixtures.path("hearth-home.kit.age"), Secret.of(Fixtures.KIT_PASSPHRASE))
+                .orElseThrow();
+
+        assertEquals(
+                Set.of("README.txt", "certificate.yaml", "plan.yaml", "sealing-keys.yaml", "server-token"),
+                kit.keySet());
+        YamlPlanFiles plans = new YamlPlanFiles();
+        assertEquals(
+                plans.read(Fixtures.path("plans/" + Scenarios.PLATFORM_PLAN)).draft(),
+                plans.parse(kit.get("plan.yaml").revealText(), "plan.yaml").draft());
+    }
+
+    @Test
+    void doesNotRepeatStoredDnsCredentialTest() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
+            copyToClusterFolder(cli, "dns-rehearsal.properties");
+
+            List<String> output = cli.capture("plan", 2, "plan $PLAN --accept-new-host-keys");
+
+            String satisfied = "{\"event\":\"step-satisfied\",\"step\":\"desktop/dns-rehearsal\"}";
+            assertEquals(List.of(), ReleasedJson.findMissing(List.of(satisfied), output));
+        }
+    }
+
+    @Test
+    void doesNotRepeatDeclinedSuggestion() throws Exception {
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN)) {
+            cli.capture("before", 2, "copies $PLAN --accept-new-host-keys");
+            copyToClusterFolder(cli, "declined");
+
+            assertEquals(List.of(), cli.capture("after", 0, "copies $PLAN"));
+        }
+    }
+
+    @Test
+    void updatesItsOwnFilesInReleasedRepositoryAndKeepsUserEdits() throws Exception {
+        String edited = "apps/traefik/middleware-traefik-security-headers.yaml";
+        Map<String, String> files = Fixtures.tree("repository");
+        files.merge(edited, "# Edited by the user\n", String::concat);
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN);
+                GitRemote repository = cli.repository()) {
+            repository.commit("main", files, List.of(), "Import the released repository");
+            Scenarios.restoreFromReleasedKit(cli);
+            Files.writeString(cli.planFile(), Files.readString(cli.planFile()).replace("port: 5000", "port: 5443"));
+
+            cli.capture("apply", 0, "apply $PLAN --accept-new-host-keys");
+
+            Map<String, String> after = repository.files("main");
+            assertTrue(
+                    after.get("apps/traefik/service-traefik-outside-nas.yaml").contains("port: 5443"));
+            assertEquals(files.get(edited), after.get(edited));
+        }
+    }
+
+    private static void copyToClusterFolder(SimulatedCli cli, String file) throws Exception {
+        Fixtures.copy(
+                "data/clusters/home/" + file,
+                cli.simulator.clusters().folder("home").resolve(file));
+    }
+}

@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearth.adapter.KnownHosts;
+import dev.hearth.adapter.artifact.LockFile;
+import dev.hearth.adapter.store.DeskId;
+import dev.hearth.adapter.store.EventJson;
+import dev.hearth.adapter.store.FileJournal;
+import dev.hearth.adapter.store.Folders;
+import dev.hearth.adapter.store.PreferencesFile;
+import dev.hearth.app.HomeWorkbench;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.Health;
+import dev.hearth.domain.cluster.LastLook;
+import dev.hearth.domain.cluster.Sources;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.run.Begun;
+import dev.hearth.engine.run.Entry;
+import dev.hearth.engine.run.PastRuns;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.GitRemote;
+import dev.hearth.port.Preferences;
+import dev.hearth.port.ProxyChoice;
+import dev.hearth.port.PublicKey;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Opens a home directory that holds the released configuration and cluster folders at their usual Linux locations. */
+class ReleasedStorageTest {
+    @TempDir
+    Path home;
+
+    private Folders folders;
+    private HomeWorkbench hearth;
+    private Path cluster;
+
+    @BeforeEach
+    void copyReleasedFiles() throws Exception {
+        Fixtures.copy("config", home.resolve(".config/hearth"));
+        cluster = Fixtures.copy("data", home.resolve(".local/share/hearth")).resolve("clusters/home");
+        folders = Folders.of("Linux", Map.of(), home);
+        hearth = new HomeWorkbench(folders, Map.of(), home);
+    }
+
+    @AfterEach
+    void close() {
+        hearth.close();
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The stored data folder is a POSIX path")
+    void readsPreferences() {
+        var read = new PreferencesFile(folders).read();
+
+        assertEquals(Optional.empty(), read.problem());
+        assertEquals(
+                new Preferences(
+                        Preferences.Look.DARK,
+                        Preferences.Language.GERMAN,
+                        Preferences.Movement.REDUCED,
+                        Optional.of(Path.of("/srv/hearth")),
+                        new ProxyChoice(ProxyChoice.Kind.OWN, "proxy.example.com", 3128)),
+                read.preferences());
+    }
+
+    @Test
+    void keepsInstallationId() throws Exception {
+        assertEquals("f98b0079-a90a-4862-8a49-34cb37b8fa2e", DeskId.in(folders.config()));
+    }
+
+    @Test
+    void readsPinnedHostKeys() throws Exception {
+        KnownHosts hosts = new KnownHosts(folders.config().resolve("known_hosts"));
+
+        assertEquals(
+                List.of("SHA256:jdDHh4Z0974s2MD7OdU57fNpHAYjWd6QKEydBRs0fVw"),
+                hosts.pinned(KnownHosts.name("192.168.5.11", 22)).stream()
+                        .map(PublicKey::fingerprint)
+                        .toList());
+        assertEquals(
+                List.of("SHA256:GPSPJTdEnw2/o2+uUSfDrB3tYkdb/JKjCGZM98GjO6A"),
+                hosts.pinned(KnownHosts.name("git.example.com", 2222)).stream()
+                        .map(PublicKey::fingerprint)
+                        .toList());
+    }
+
+    @Test
+    void usesStoredDeployKeyAndGitHostKey() throws Exception {
+        try (GitRemote remote = hearth.git()
+                .open(new GitTarget.Ssh("ssh://git@git.example.com:2222/home/cluster.git", "main", null), cluster)) {
+            assertTrue(remote.publicKey()
+                    .orElseThrow()
+                    .startsWith("ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAILeo38Ex0CQu27ecaqcqTXx/6qmwtz+y66Y57QHBbTb/"));
+            assertEquals(
+                    Fixtures.lines("config/known_hosts").getLast(),
+                    remote.hostKey().orElseThrow().strip());
+        }
+    }
+
+    @Test
+    void listsClusterAndDrafts() throws Exception {
+        List<ClusterStore.Saved> saved = hearth.clusters().list();
+
+        assertEquals(
+                List.of("", "home", "office"),
+                saved.stream().map(ClusterStore.Saved::name).sorted().toList());
+        assertEquals(List.of(), hearth.clusters().unread());
+        ClusterStore.Saved built = saved.stream()
+                .filter(each -> each.name().equals("home"))
+                .findFirst()
+                .orElseThrow();
+        assertEquals(Optional.of(Instant.parse("2026-11-22T10:05:38.024Z")), built.builtAt());
+        assertEquals(
+                Optional.of(new LastLook(Instant.parse("2026-11-22T10:05:39.028Z"), Health.Level.HEALTHY, 3, 3)),
+                built.looked());
+        assertEquals(
+                List.of("node1", "node2", "node3", "node4"),
+                hearth.clusters().load("home").nodes().stream()
+                        .map(ClusterDraft.Node::name)
+                        .toList());
+    }
+
+    @Test
+    void readsUnnamedDraftWithIncompleteInput() throws Exception {
+        assertEquals(
+                ClusterDraft.empty()
+                        .withNetwork(new ClusterDraft.Network("192.168.", "", "", "", "not an IP", "", "", ""))
+                        .withNodes(List.of(new ClusterDraft.Node("first", "", "", "", "", ClusterDraft.Ssh.empty()))),
+                hearth.clusters().load(""));
+    }
+
+    @Test
+    void findsCredentials() throws Exception {
+        assertEquals(Optional.of(Secret.of("practice-Xk3v")), hearth.adminPassword("home"));
+        assertTrue(hearth.kubeconfigs()
+                .load(hearth.kubeconfig("home"))
+                .revealText()
+                .contains("server: https://192.168.5.200:6443"));
+        assertTrue(hearth.keychain().keeps("home"));
+    }
+
+    @Test
+    void keepsInstalledVersionsAndPinnedChecksums() throws Exception {
+        // The stored versions may equal the bundled ones, so change one to see which file is read.
+        Path stored = cluster.resolve("releases.yaml");
+        Files.writeString(stored, Files.readString(stored).replace("v1.2.4", "v1.2.0"));
+        var releases = hearth.artifacts("home").releases(Sources.upstream());
+
+        assertEquals("v1.36.5+k3s1", releases.k3s().version());
+        assertEquals("v1.2.0", releases.kubeVip().version());
+        assertEquals(
+                Optional.of("cd".repeat(32)),
+                new LockFile(cluster.resolve("lock.yaml"))
+                        .sha256(releases.k3s().installer().name()));
+    }
+
+    @Test
+    void readsEveryJournalEntryWithoutLoss() throws Exception {
+        List<String> lines = Files.readAllLines(cluster.resolve("journal.jsonl"));
+        FileJournal.Contents journal = FileJournal.contents(cluster.resolve("journal.jsonl"));
+
+        assertTrue(journal.torn());
+        assertEquals(0, journal.unknown());
+        assertEquals(lines.size() - 1, journal.entries().size());
+        EventJson json = new EventJson();
+        for (int i = 0; i < journal.entries().size(); i++) {
+            JsonNode rewritten = ReleasedJson.parse(json.line(journal.entries().get(i)));
+            String line = lines.get(i);
+            ReleasedJson.parse(line)
+                    .properties()
+                    .forEach(field -> assertEquals(field.getValue(), rewritten.get(field.getKey()), line));
+        }
+    }
+
+    @Test
+    void findsInterruptedRunAndPastDurationsInJournal() throws Exception {
+        List<Entry> entries = hearth.past("home");
+
+        assertEquals(Optional.of(Instant.parse("2026-11-22T10:05:50.454Z")), Begun.since(entries));
+        assertEquals(
+                Duration.parse("PT8.56875S"),
+                PastRuns.of(entries)
+                        .before(StepId.of("cluster/start-server"))
+                        .orElseThrow()
+                        .usual());
+    }
+}

@@ -1,0 +1,34 @@
+schema: 1
+k3s:
+  version: "v1.36.4+k3s1"
+  installer: {url: "files/install.sh", sha256: "abababababababababababababababababababababababababababababababab"}
+  binary:
+    amd64: {url: "https://github.com/k3s-io/k3s/releases/download/v1.36.4%2Bk3s1/k3s"}
+    arm64: {url: "https://github.com/k3s-io/k3s/releases/download/v1.36.4%2Bk3s1/k3s-arm64"}
+  images:
+    amd64: {url: "https://github.com/k3s-io/k3s/releases/download/v1.36.4%2Bk3s1/k3s-airgap-images-amd64.tar.zst"}
+    arm64: {url: "https://github.com/k3s-io/k3s/releases/download/v1.36.4%2Bk3s1/k3s-airgap-images-arm64.tar.zst"}
+  checksums:
+    amd64: "https://github.com/k3s-io/k3s/releases/download/v1.36.4%2Bk3s1/sha256sum-amd64.txt"
+    arm64: "https://github.com/k3s-io/k3s/releases/download/v1.36.4%2Bk3s1/sha256sum-arm64.txt"
+kube-vip:
+  version: "v1.2.3"
+  image: "ghcr.io/kube-vip/kube-vip:v1.2.3"
+sealed-secrets:
+  version: "0.41.2"
+  manifest: {url: "https://github.com/bitnami/sealed-secrets/releases/download/v0.41.2/controller.yaml"}
+cert-manager:
+  version: "v1.21.2"
+  manifest: {url: "https://github.com/cert-manager/cert-manager/releases/download/v1.21.2/cert-manager.yaml"}
+metallb:
+  version: "v0.16.1"
+  manifest: {url: "https://raw.githubusercontent.com/metallb/metallb/v0.16.1/config/manifests/metallb-native.yaml"}
+traefik:
+  version: "v3.7.14"
+  image: "docker.io/library/traefik:v3.7.14"
+  crds: {url: "https://raw.githubusercontent.com/traefik/traefik/v3.7.14/docs/content/reference/dynamic-configuration/kubernetes-crd-definition-v1.yml"}
+  rbac: {url: "https://raw.githubusercontent.com/traefik/traefik/v3.7.14/docs/content/reference/dynamic-configuration/kubernetes-crd-rbac.yml"}
+argo-cd:
+  version: "v3.5.5"
+  manifest: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/install.yaml"}
+  ha: {url: "https://raw.githubusercontent.com/argoproj/argo-cd/v3.5.5/manifests/ha/install.yaml"}

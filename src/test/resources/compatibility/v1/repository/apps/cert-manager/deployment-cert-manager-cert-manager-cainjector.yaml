@@ -1,0 +1,13 @@
+apiVersion: "apps/v1"
+kind: "Deployment"
+metadata:
+  name: "cert-manager-cainjector"
+  namespace: "cert-manager"
+spec:
+  selector:
+    matchLabels:
+      name: "cert-manager-cainjector"
+  template:
+    spec:
+      containers:
+      - name: "cert-manager-cainjector"

@@ -1,0 +1,15 @@
+apiVersion: "apps/v1"
+kind: "Deployment"
+metadata:
+  name: "sealed-secrets-controller"
+  namespace: "kube-system"
+spec:
+  selector:
+    matchLabels:
+      name: "sealed-secrets-controller"
+  template:
+    spec:
+      containers:
+      - name: "sealed-secrets-controller"
+        args:
+        - "--key-renew-period=0"

@@ -1,0 +1,19 @@
+apiVersion: "traefik.io/v1alpha1"
+kind: "IngressRoute"
+metadata:
+  name: "dashboard"
+  namespace: "traefik"
+  labels:
+    app.kubernetes.io/managed-by: "hearth"
+spec:
+  entryPoints:
+  - "websecure"
+  routes:
+  - kind: "Rule"
+    match: "Host(`traefik.home.example.com`)"
+    middlewares:
+    - name: "private"
+    services:
+    - kind: "TraefikService"
+      name: "api@internal"
+  tls: {}
