@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,219 +23,142 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The main path on real machines: built, left alone, cut, killed, grown. The order matters: each part begins where the
- * last ended.
+ * Builds, maintains, interrupts and grows a control plane. The tests run in order, each on the state that the previous
+ * one left.
  */
 @Tag("lab")
-@ExtendWith(KeepNodeLogs.class)
+@ExtendWith(SaveNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class BootstrapLabTest {
-    private static final String VIP = "192.168.5.200";
     private static final String TLS = "/var/lib/rancher/k3s/server/tls/";
-    private static final String UPSTREAM = "releases: " + Lab.STATE.resolve("mirror/releases-upstream.yaml");
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
-    private static HearthAtDesk hearth;
+    private static HearthCli hearth;
+    private static Kubectl kubectl;
 
     @BeforeAll
-    static void bareMachines() throws IOException {
-        Lab.fresh(3);
-        hearth = new HearthAtDesk(folder);
+    static void resetLab() throws IOException {
+        Lab.resetNodes(3);
+        hearth = HearthCli.in(directory);
+        kubectl = hearth.kubectl();
     }
 
     @Test
     @Order(0)
-    void anAddressThatWasLeftBehindIsNamedAndNothingBegins() throws Exception {
-        Lab.lab("ssh", "node2", "ip", "addr", "add", VIP + "/32", "dev", "eth0");
-        hearth.plan(3, UPSTREAM);
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(3, ended.exitCode(), ended.output());
-        assertTrue(ended.output().contains("ip addr del " + VIP + "/32 dev eth0"), ended.output());
-        assertEquals(List.of(), ended.acted());
+    void refusesToStartWhenVipIsLeftOnNode() throws IOException {
+        Lab.ssh("node2", "ip addr add " + Lab.VIP + "/32 dev eth0");
+        hearth.plan().writeControlPlane(3);
+        CommandResult result = hearth.run("apply").assertExitCode(3);
+        result.assertOutputContains("ip addr del " + Lab.VIP + "/32 dev eth0");
+        assertEquals(List.of(), result.changedSteps());
     }
 
-    /** What the test before this one found is mended on the way. */
     @Test
     @Order(1)
-    void threeBareMachinesBecomeAClusterOfThreeVoters() throws Exception {
-        hearth.plan(3, "scope: control-plane\nmend: [node2/old.vip]\n", List.of(UPSTREAM));
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), ended.output());
-        assertTrue(ended.acted().stream().anyMatch(line -> line.contains("node2/mend-old-vip")), ended.output());
-        System.out.printf("lab: bootstrap of three servers %.1f s%n", ended.seconds());
-        assertMembers(3);
-        Lab.until("the API at the shared address", () -> Lab.pings(VIP));
-        assertTrue(Files.readString(hearth.kubeconfig()).contains("https://" + VIP + ":6443"));
-        assertEquals(
-                "rw-------",
-                java.nio.file.attribute.PosixFilePermissions.toString(
-                        Files.getPosixFilePermissions(hearth.kubeconfig())));
+    void removesLeftoverVipAndBuildsThreeServers() throws IOException {
+        hearth.plan().writeControlPlane(3);
+        hearth.plan().append("mend: [node2/old.vip]\n");
+        CommandResult result = hearth.run("apply").assertSuccess();
+        assertTrue(result.changedSteps().contains("node2/mend-old-vip"), result.output());
+        result.report("bootstrap three servers");
+        kubectl.awaitHealthyServers(3);
+        Lab.await("the API server at the VIP", () -> Lab.isApiReachable(Lab.VIP));
+        assertTrue(Files.readString(kubectl.kubeconfig()).contains("https://" + Lab.VIP + ":6443"));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(kubectl.kubeconfig())));
     }
 
     @Test
     @Order(2)
-    void aSecondApplyChangesNothing() throws Exception {
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), ended.output());
-        assertEquals(List.of(), ended.acted());
-        System.out.printf("lab: second apply %.1f s%n", ended.seconds());
-        assertEquals(0, hearth.run("status").exitCode());
-        assertEquals(0, hearth.run("status", "--steps").exitCode());
+    void secondApplyChangesNothing() {
+        hearth.run("apply").assertNoChanges().report("second apply");
+        hearth.run("status").assertHealthy();
+        hearth.run("status", "--steps").assertHealthy();
     }
 
-    /** As eleven months later: k3s renews them when it starts alone. */
+    /** Simulates a cluster that is eleven months old. k3s renews its certificates when it restarts. */
     @Test
     @Order(3)
-    void aServerWhoseCertificatesEndSoonIsRestartedAlone() throws Exception {
-        Lab.lab(
-                "ssh",
+    void restartsOnlyTheServerWhoseCertificatesExpireSoon() {
+        Lab.ssh(
                 "node2",
-                OldCertificate.script(
+                BackdatedCertificate.script(
                         TLS + "client-admin", TLS + "client-ca", Duration.ofDays(335), Duration.ofDays(30)));
-        Map<String, String> before = starts(3);
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), ended.output());
-        assertEquals(1, ended.acted().size(), ended.output());
-        assertTrue(ended.acted().getFirst().contains("node2/reload"), ended.output());
-        Map<String, String> after = starts(3);
+        Map<String, String> before = k3sInvocations();
+        CommandResult result = hearth.run("apply").assertSuccess();
+        assertEquals(List.of("node2/reload"), result.changedSteps(), result.output());
+        Map<String, String> after = k3sInvocations();
         assertNotEquals(before.remove("node2"), after.remove("node2"));
         assertEquals(before, after);
-        Lab.lab(
-                "ssh",
+        Lab.ssh(
                 "node2",
                 "openssl x509 -noout -checkend " + Duration.ofDays(360).toSeconds() + " -in " + TLS
                         + "client-admin.crt");
-        System.out.printf("lab: a server's certificates renewed %.1f s%n", ended.seconds());
+        result.report("renew one server's certificates");
     }
 
-    /** The servers are asked for another, so who they are matters again. */
+    /** Fetching a new kubeconfig needs SSH, so {@code status} has to verify host keys here. */
     @Test
     @Order(4)
-    void aKubeconfigThatHasEndedIsFetchedAnew() throws Exception {
+    void statusReplacesExpiredKubeconfig() throws IOException {
         String copy =
                 "set -eu; cp " + TLS + "client-admin.crt /run/old.crt; cp " + TLS + "client-admin.key /run/old.key\n";
-        String old = Lab.lab(
-                        "ssh",
-                        "node1",
-                        copy
-                                + OldCertificate.script(
-                                        "/run/old", TLS + "client-ca", Duration.ofDays(366), Duration.ofDays(-1))
-                                + "base64 -w0 /run/old.crt; rm /run/old.*")
+        String backdate =
+                BackdatedCertificate.script("/run/old", TLS + "client-ca", Duration.ofDays(366), Duration.ofDays(-1));
+        String expired = Lab.ssh("node1", copy + backdate + "base64 -w0 /run/old.crt; rm /run/old.*")
                 .strip();
-        String kubeconfig = Files.readString(hearth.kubeconfig());
+        String kubeconfig = Files.readString(kubectl.kubeconfig());
         Files.writeString(
-                hearth.kubeconfig(),
-                kubeconfig.replaceFirst("client-certificate-data: .*", "client-certificate-data: " + old));
-        forgetHostKeys();
-        HearthAtDesk.Ended ended = hearth.run("status", "--accept-new-host-keys");
-        assertEquals(0, ended.exitCode(), ended.output());
-        assertEquals(kubeconfig, Files.readString(hearth.kubeconfig()));
+                kubectl.kubeconfig(),
+                kubeconfig.replaceFirst("client-certificate-data: .*", "client-certificate-data: " + expired));
+        hearth.forgetHostKeys();
+        hearth.run("status", "--accept-new-host-keys").assertSuccess();
+        assertEquals(kubeconfig, Files.readString(kubectl.kubeconfig()));
     }
 
     @Test
     @Order(5)
-    void theApiAnswersAgainWhenTheHolderOfTheVipLosesPower() {
-        String holder = Lab.kubectl(
-                        hearth.kubeconfig(),
-                        "-n",
-                        "kube-system",
-                        "get",
-                        "lease",
-                        "plndr-cp-lock",
-                        "-o",
-                        "jsonpath={.spec.holderIdentity}")
+    void vipFailsOverWhenItsHolderLosesPower() {
+        String holder = kubectl.run(
+                        "-n", "kube-system", "get", "lease", "plndr-cp-lock", "-o", "jsonpath={.spec.holderIdentity}")
                 .strip();
-        Lab.lab("cut", holder);
-        double seconds = Lab.until("the API at the VIP after " + holder + " was cut", () -> Lab.pings(VIP));
-        System.out.printf("lab: VIP answers %.1f s after the cut of %s%n", seconds, holder);
-        Lab.lab("boot", holder);
-        Lab.until(holder + " back", () -> members().equals(expected(3)));
+        Lab.run("cut", holder);
+        Lab.report("VIP failover", Lab.await("the VIP to move away from " + holder, () -> Lab.isApiReachable(Lab.VIP)));
+        Lab.run("boot", holder);
+        kubectl.awaitHealthyServers(3);
     }
 
     @Test
     @Order(6)
-    void aKilledHearthGoesOnWhereItWas() throws Exception {
-        Lab.fresh(3);
-        forgetHostKeys();
-        hearth.plan(3, UPSTREAM);
-        Path output = folder.resolve("killed.log");
-        Process process = hearth.start("apply", output);
-        assertTrue(HearthAtDesk.comesTo("node3/join-server", process, output), Files.readString(output));
-        process.destroyForcibly().waitFor();
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), ended.output());
-        assertMembers(3);
+    void resumesAfterBeingKilledDuringJoin() throws Exception {
+        Lab.resetNodes(3);
+        hearth.forgetHostKeys();
+        hearth.plan().writeControlPlane(3);
+        RunningCommand apply = hearth.start("apply");
+        assertTrue(apply.awaitStep("node3/join-server"), apply::output);
+        apply.kill();
+        hearth.run("apply").assertSuccess();
+        kubectl.awaitHealthyServers(3);
     }
 
     @Test
     @Order(7)
-    void aFourthNodeLeavesTheOthersAlone() throws Exception {
-        Lab.lab("up", "4");
-        Map<String, String> before = starts(3);
-        hearth.plan(4, UPSTREAM);
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), ended.output());
-        assertEquals(before, starts(3));
-        assertMembers(4);
+    void addsFourthServerWithoutRestartingOthers() throws IOException {
+        Lab.run("up", "4");
+        Map<String, String> before = k3sInvocations();
+        hearth.plan().writeControlPlane(4);
+        hearth.run("apply").assertSuccess();
+        assertEquals(before, k3sInvocations());
+        kubectl.awaitHealthyServers(4);
     }
 
-    @Test
-    @Order(8)
-    void aMirrorAndARegistryReplaceTheInternet() throws Exception {
-        Lab.fresh(3);
-        forgetHostKeys();
-        String registry = "[\"http://192.168.5.1:5000\"]";
-        hearth.plan(
-                3,
-                "mirror: http://192.168.5.1:8080/",
-                "registries: {docker.io: " + registry + ", ghcr.io: " + registry + "}");
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), ended.output());
-        assertMembers(3);
-        assertTrue(
-                Lab.lab("ssh", "node2", "cat /etc/rancher/k3s/registries.yaml").contains("http://192.168.5.1:5000"));
-    }
-
-    /** New machines have new keys; a user would compare and pin them again. */
-    private static void forgetHostKeys() throws IOException {
-        Files.deleteIfExists(folder.resolve("config/hearth/known_hosts"));
-    }
-
-    private static void assertMembers(int count) {
-        Lab.until(count + " members", () -> members().equals(expected(count)));
-    }
-
-    private static String expected(int count) {
-        StringBuilder all = new StringBuilder();
-        for (int i = 1; i <= count; i++) {
-            all.append("node").append(i).append(" True True\n");
+    /** Returns, for the first three nodes, a value that changes whenever k3s restarts. */
+    private static Map<String, String> k3sInvocations() {
+        Map<String, String> invocations = new TreeMap<>();
+        for (String node : List.of("node1", "node2", "node3")) {
+            invocations.put(node, Lab.ssh(node, "systemctl show -p ActiveEnterTimestampMonotonic,InvocationID k3s"));
         }
-        return all.toString();
-    }
-
-    /** Name, Ready and EtcdIsVoter of each node, through the VIP. */
-    private static String members() {
-        try {
-            return Lab.kubectl(
-                    hearth.kubeconfig(),
-                    "get",
-                    "nodes",
-                    "-o",
-                    "jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=='Ready')].status} {.status.conditions[?(@.type=='EtcdIsVoter')].status}{'\\n'}{end}");
-        } catch (AssertionError unreachable) {
-            return unreachable.getMessage();
-        }
-    }
-
-    private static Map<String, String> starts(int count) {
-        Map<String, String> starts = new TreeMap<>();
-        for (int i = 1; i <= count; i++) {
-            starts.put(
-                    "node" + i,
-                    Lab.lab("ssh", "node" + i, "systemctl show -p ActiveEnterTimestampMonotonic,InvocationID k3s"));
-        }
-        return starts;
+        return invocations;
     }
 }

@@ -1,43 +1,54 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.lab;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plan that was exported builds, on real machines and without Hearth, what Hearth would have built. */
+/** The script that {@code hearth export} writes must build the same cluster as {@code hearth apply}. */
 @Tag("lab")
-@ExtendWith(KeepNodeLogs.class)
+@ExtendWith(SaveNodeLogs.class)
 class ExportLabTest {
-    private static final String SUDO = "correct-horse\n\n\n";
+    /** The script asks for each node's sudo password. An empty line reuses the previous one. */
+    private static final String SUDO_PASSWORDS = Lab.SUDO_PASSWORD + "\n\n\n";
 
     @Test
-    void nothingIsLeftForHearthToChangeAfterTheScript(@TempDir Path folder) throws Exception {
-        Lab.fresh(3);
-        HearthAtDesk hearth = new HearthAtDesk(folder);
-        hearth.plan(3, "releases: " + Lab.STATE.resolve("mirror/releases-upstream.yaml"));
-        // Looking pins the host keys, and the script comes with them.
-        assertEquals(2, hearth.run("plan").exitCode());
-        Path script = folder.resolve("home.sh");
-        assertEquals(0, hearth.run("export", "--to", script.toString()).exitCode());
-        HearthAtDesk.Ended refused = hearth.script(script, "wrong\n");
-        assertEquals(1, refused.exitCode(), refused.output());
-        HearthAtDesk.Ended built = hearth.script(script, SUDO);
-        assertEquals(0, built.exitCode(), built.output());
-        System.out.printf("lab: three servers by the exported script %.1f s%n", built.seconds());
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), ended.output());
+    void applyChangesNoNodeAfterExportedScriptHasRun(@TempDir Path directory) throws IOException {
+        Lab.resetNodes(3);
+        HearthCli hearth = HearthCli.in(directory);
+        hearth.plan().writeControlPlane(3);
+        // The dry run pins the host keys, which the export embeds in the script.
+        hearth.run("plan").assertExitCode(2);
+        Path script = directory.resolve("home.sh");
+        hearth.run("export", "--to", script.toString()).assertSuccess();
+
+        runScript(script, "wrong\n").assertExitCode(1);
+        runScript(script, SUDO_PASSWORDS).assertSuccess().report("build three servers with the exported script");
+        CommandResult apply = hearth.run("apply").assertSuccess();
         assertTrue(
-                ended.acted().stream().allMatch(line -> line.contains("\"step\":\"desktop/download-")), ended.output());
-        HearthAtDesk.Ended again = hearth.script(script, SUDO);
-        assertEquals(0, again.exitCode(), again.output());
-        assertEquals(List.of(), hearth.run("apply").acted(), Files.readString(script));
+                apply.changedSteps().stream().allMatch(step -> step.startsWith("desktop/download-")), apply.output());
+
+        runScript(script, SUDO_PASSWORDS).assertSuccess();
+        hearth.run("apply").assertNoChanges();
+    }
+
+    private static CommandResult runScript(Path script, String input) throws IOException {
+        Path log = Files.createTempFile(script.getParent(), "script", ".log");
+        Map<String, String> environment =
+                Lab.isOffline() ? Map.of("CURL_CA_BUNDLE", SimulatedInternet.CA_CERTIFICATE.toString()) : Map.of();
+        Process process = Lab.startOnWorkstation(environment, log, List.of("bash", script.toString()));
+        try (Writer standardInput = process.outputWriter()) {
+            standardInput.write(input);
+        }
+        return CommandResult.await(process, log);
     }
 }

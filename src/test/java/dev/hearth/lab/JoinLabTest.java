@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.lab;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,98 +13,99 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a third server's join costs by Hearth and by hand: on one cluster, in turns, a fresh machine each time. Prints
- * figures and asserts none of them. {@code -Dhearth.joins=10} for more of each.
+ * Benchmarks joining a third server with Hearth against joining it manually: alternately, on one cluster, with an empty
+ * node each time. The times are printed, not asserted. {@code -Dhearth.joins=N} sets the number of joins per method.
  */
 @Tag("lab")
-@ExtendWith(KeepNodeLogs.class)
+@ExtendWith(SaveNodeLogs.class)
 class JoinLabTest {
     private static final int JOINS = Integer.getInteger("hearth.joins", 2);
     /**
-     * The lab's k3s promotes learners and names voters at this beat: a join that always began at the same point of it
-     * would be lucky every time, or never.
+     * The k3s stand-in promotes etcd learners at this interval. The joins are spread across it, because starting at the
+     * same phase every time would bias the result.
      */
-    private static final int BEAT_MILLIS = 5_000;
+    private static final int PROMOTION_INTERVAL_MILLIS = 5_000;
 
-    private static final List<String> OTHERS = List.of("node1", "node2");
-
-    private final Seconds byHand = new Seconds();
-    private final Seconds run = new Seconds();
-    private final Seconds command = new Seconds();
-
-    @TempDir
-    private Path folder;
+    private final Samples manual = new Samples();
+    private final Samples hearthRun = new Samples();
+    private final Samples hearthCommand = new Samples();
 
     @Test
-    void aThirdServerJoinsByHearthAndByHandInTurns() throws Exception {
-        Lab.fresh(3);
-        HearthAtDesk hearth = new HearthAtDesk(folder);
-        String releases = "releases: " + Lab.STATE.resolve("mirror/releases-upstream.yaml");
-        hearth.plan(2, releases);
-        HearthAtDesk.Ended built = hearth.run("apply");
-        assertEquals(0, built.exitCode(), built.output());
+    void comparesAddNodeWithManualJoin(@TempDir Path directory) throws Exception {
+        Lab.requireOffline("the k3s installer that the manual join uses");
+        Lab.resetNodes(3);
+        HearthCli hearth = HearthCli.in(directory);
+        Kubectl kubectl = hearth.kubectl();
+        hearth.plan().writeControlPlane(2);
+        hearth.run("apply").assertSuccess();
         for (int turn = 0; turn < 2 * JOINS; turn++) {
-            Starts before = Starts.of(hearth.kubeconfig(), OTHERS);
-            TimeUnit.MILLISECONDS.sleep((long) turn / 2 * BEAT_MILLIS / JOINS);
-            // ABBA: a machine that gets slower or faster favours neither
+            StartTimes before = StartTimes.of(kubectl, "node1", "node2");
+            TimeUnit.MILLISECONDS.sleep((long) turn / 2 * PROMOTION_INTERVAL_MILLIS / JOINS);
+            // ABBA order, so that a host that gradually slows down or speeds up favors neither method.
             if (turn % 4 == 0 || turn % 4 == 3) {
-                byHand.add(ByHand.join(hearth.kubeconfig()));
+                manual.add(ManualInstall.joinThirdServer(kubectl.kubeconfig()));
             } else {
-                hearth.plan(2, releases);
-                byHearth(hearth);
-                before.stillIn(Starts.of(hearth.kubeconfig(), OTHERS));
+                joinWithHearth(hearth);
+                before.assertNotRestarted(StartTimes.of(kubectl, "node1", "node2"));
             }
-            leave(hearth.kubeconfig());
+            removeThirdServer(kubectl);
         }
-        System.out.println("lab: a join by hand: " + byHand);
-        System.out.println("lab: the run of add-node: " + run.against(byHand));
-        System.out.println("lab: add-node with its start, checks and review: " + command.against(byHand));
+        System.out.println("lab: manual join: " + manual);
+        System.out.println("lab: add-node, run only: " + hearthRun.relativeTo(manual));
+        System.out.println("lab: add-node, with startup, checks and review: " + hearthCommand.relativeTo(manual));
     }
 
-    private void byHearth(HearthAtDesk hearth) throws Exception {
-        HearthAtDesk.Ended ended = hearth.run(
-                "add-node", "--name", "node3", "--host", "192.168.5.13", "--host-key", "node3=" + Lab.hostKey("node3"));
-        assertEquals(0, ended.exitCode(), ended.output());
-        run.add(ended.secondsOfRun());
-        command.add(ended.seconds());
-        System.out.println("lab:   " + ended.slowest(5));
+    private void joinWithHearth(HearthCli hearth) throws IOException {
+        hearth.plan().writeControlPlane(2);
+        CommandResult result = hearth.run(
+                        "add-node",
+                        "--name",
+                        "node3",
+                        "--host",
+                        "192.168.5.13",
+                        "--host-key",
+                        "node3=" + Lab.hostKey("node3"))
+                .assertSuccess();
+        hearthRun.add(result.runSeconds());
+        hearthCommand.add(result.seconds());
+        result.report("add-node");
     }
 
-    /** Two servers as before, and an empty third machine. */
-    private static void leave(Path kubeconfig) {
-        Lab.lab(
-                "ssh",
-                "node3",
-                "mkdir -p /run/systemd/system/k3s.service.d; printf '[Service]\\nRestart=no\\n' > /run/systemd/system/k3s.service.d/once.conf; systemctl daemon-reload");
-        Lab.kubectl(kubeconfig, "delete", "node", "node3");
-        Lab.wipe("node3");
-        Lab.kubectl(
-                kubeconfig, "-n", "kube-system", "delete", "secret", "node3.node-password.k3s", "--ignore-not-found");
-        Lab.kubectl(kubeconfig, "delete", "pods", "-A", "--field-selector=spec.nodeName=node3", "--force");
+    /** Returns the lab to two servers and an empty third node. */
+    private static void removeThirdServer(Kubectl kubectl) {
+        Lab.ssh("node3", """
+                mkdir -p /run/systemd/system/k3s.service.d
+                printf '[Service]\\nRestart=no\\n' > /run/systemd/system/k3s.service.d/once.conf
+                systemctl daemon-reload
+                """);
+        kubectl.run("delete", "node", "node3");
+        Lab.run("replace", "node3");
+        kubectl.run("-n", "kube-system", "delete", "secret", "node3.node-password.k3s", "--ignore-not-found");
+        kubectl.run("delete", "pods", "-A", "--field-selector=spec.nodeName=node3", "--force");
     }
 
-    private static final class Seconds {
-        private final List<Double> all = new ArrayList<>();
+    private static final class Samples {
+        private final List<Double> seconds = new ArrayList<>();
 
-        void add(double seconds) {
-            all.add(seconds);
+        void add(double sample) {
+            seconds.add(sample);
         }
 
         double median() {
-            List<Double> sorted = all.stream().sorted().toList();
-            return (sorted.get((all.size() - 1) / 2) + sorted.get(all.size() / 2)) / 2;
+            List<Double> sorted = seconds.stream().sorted().toList();
+            return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
         }
 
         double mean() {
-            return all.stream().mapToDouble(each -> each).average().orElseThrow();
+            return seconds.stream().mapToDouble(sample -> sample).average().orElseThrow();
         }
 
-        String against(Seconds other) {
+        String relativeTo(Samples baseline) {
             return String.format(
                     Locale.ROOT,
-                    "%.2f times by medians, %.2f by means; %s",
-                    median() / other.median(),
-                    mean() / other.mean(),
+                    "ratio of medians %.2f, of means %.2f; %s",
+                    median() / baseline.median(),
+                    mean() / baseline.mean(),
                     this);
         }
 
@@ -115,8 +115,8 @@ class JoinLabTest {
                     Locale.ROOT,
                     "median %.1f s of %s",
                     median(),
-                    all.stream()
-                            .map(each -> String.format(Locale.ROOT, "%.1f", each))
+                    seconds.stream()
+                            .map(sample -> String.format(Locale.ROOT, "%.1f", sample))
                             .toList());
         }
     }

@@ -3,80 +3,69 @@ package dev.hearth.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The whole platform by a Hearth that is killed again and again: what stands in the end is what one makes that nobody
- * disturbs. {@code -Dhearth.seed=N} for the same moments again.
- */
+/** Kills Hearth at random moments while it builds every component. {@code -Dhearth.seed=N} repeats the same delays. */
 @Tag("lab")
-@ExtendWith(KeepNodeLogs.class)
+@ExtendWith(SaveNodeLogs.class)
 class KilledPlatformLabTest {
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
     private static final int KILLS = 30;
     /**
-     * From its first act on, in milliseconds; a fourth of it on average. With half of it, the kills are used up before
-     * Traefik and Argo CD.
+     * The longest delay between a run's first change and the kill; the mean is a quarter of it. With half this value,
+     * the kills are used up before Traefik and Argo CD are installed.
      */
-    private static final int LONGEST = 30_000;
+    private static final int MAX_DELAY_MILLIS = 30_000;
+
+    private final Random random = new Random(SEED);
 
     @TempDir
-    private Path folder;
+    private Path directory;
 
-    /** Where a platform stands before the last of the kills, another one is begun. */
+    /** If a build finishes before all kills are used, another one starts on empty nodes. */
     @Test
-    void aPlatformWhoseHearthWasKilledIsTheSameAsAnother() throws Exception {
+    void interruptedBuildProducesSameObjectsAsUninterruptedBuild() throws Exception {
         System.out.println("lab: -Dhearth.seed=" + SEED);
-        Random random = new Random(SEED);
-        HearthAtDesk undisturbed = bare("undisturbed");
-        HearthAtDesk.Ended whole = undisturbed.run("apply");
-        assertEquals(0, whole.exitCode(), whole.output());
-        Map<String, String> objects = Inventory.of(undisturbed.kubeconfig());
-        for (int killed = 0; killed < KILLS; ) {
-            HearthAtDesk disturbed = bare("after-" + killed);
-            while (killed < KILLS && !ends(disturbed, random)) {
-                killed++;
+        HearthCli uninterrupted = prepare("uninterrupted");
+        uninterrupted.run("apply").assertSuccess();
+        String expected = DesiredState.of(uninterrupted.kubectl());
+        int kills = 0;
+        while (kills < KILLS) {
+            HearthCli interrupted = prepare("after-" + kills);
+            while (kills < KILLS && killDuringApply(interrupted)) {
+                kills++;
             }
-            HearthAtDesk.Ended last = disturbed.run("apply");
-            assertEquals(0, last.exitCode(), last.output());
-            assertEquals(List.of(), disturbed.run("apply").acted());
-            assertEquals(
-                    String.join("\n", objects.values()),
-                    String.join("\n", Inventory.of(disturbed.kubeconfig()).values()));
-            System.out.println("lab: killed " + killed + " times so far; the same " + objects.size() + " objects");
+            interrupted.run("apply").assertSuccess();
+            interrupted.run("apply").assertNoChanges();
+            assertEquals(expected, DesiredState.of(interrupted.kubectl()));
+            System.out.println("lab: " + expected.lines().count() + " objects are identical after " + kills + " kills");
         }
     }
 
     /**
-     * Whether it came to its end before it was killed, which has to be a good one; it has done something by then, or
-     * there would be no end.
+     * Returns true if the run was killed, or false if it succeeded first. The delay starts at the run's first change,
+     * so that every run makes progress.
      */
-    private boolean ends(HearthAtDesk hearth, Random random) throws Exception {
-        Path output = folder.resolve("killed.log");
-        Process process = hearth.start("apply", output);
-        HearthAtDesk.comesTo("", process, output);
-        if (process.waitFor((long) (random.nextDouble() * random.nextDouble() * LONGEST), TimeUnit.MILLISECONDS)) {
-            assertEquals(0, process.exitValue(), Files.readString(output));
-            return true;
+    private boolean killDuringApply(HearthCli hearth) throws InterruptedException {
+        RunningCommand apply = hearth.start("apply");
+        apply.awaitStep("");
+        if (apply.exitsWithin((long) (random.nextDouble() * random.nextDouble() * MAX_DELAY_MILLIS))) {
+            apply.awaitExit().assertSuccess();
+            return false;
         }
-        process.destroyForcibly().waitFor();
-        System.out.println("lab: killed in "
-                + new HearthAtDesk.Ended(process.exitValue(), Files.readString(output), 0).lastActing());
-        return false;
+        apply.kill();
+        System.out.println("lab: killed during " + apply.lastStartedStep());
+        return true;
     }
 
-    private HearthAtDesk bare(String name) throws Exception {
-        Lab.fresh(3);
-        Lab.world("git-reset");
-        return WholePlatform.at(Files.createDirectory(folder.resolve(name)));
+    private HearthCli prepare(String name) throws IOException {
+        return FullPlatform.prepare(Files.createDirectory(directory.resolve(name)), 3);
     }
 }

@@ -1,106 +1,75 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.lab;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The lab's commands. {@code -Dhearth.lab} names its folder, HEARTH_LAB its state. */
+/** Controls the lab's nodes through {@code src/lab/lab}. The lab must have been set up in online or offline mode. */
 final class Lab {
     static final Path STATE = Path.of(System.getenv().getOrDefault("HEARTH_LAB", "/var/tmp/hearth-lab"));
-    /** Longer than anything takes that does not hang, on the slowest machine so far: no test here is about speed. */
-    static final Duration HANGS = Duration.ofMinutes(20);
-
-    static final Path FOLDER = Path.of(System.getProperty("hearth.lab", "../shared/lab"))
-            .toAbsolutePath()
-            .normalize();
+    static final Path SCRIPT = Path.of("src/lab/lab").toAbsolutePath();
+    static final Path SSH_KEY = STATE.resolve("id_ed25519");
+    static final String SUDO_PASSWORD = "correct-horse";
+    static final String VIP = "192.168.5.200";
+    static final String INGRESS_IP = "192.168.5.201";
+    /** Detects hangs only: it is far longer than any operation takes, because no lab test is about speed. */
+    static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private Lab() {}
 
-    /** Whether its images were built here: their sources are not everywhere. */
-    static boolean hasArgoCd() throws IOException {
-        try (Stream<Path> images = Files.list(STATE.resolve("images"))) {
-            return images.anyMatch(image -> image.getFileName().toString().startsWith("quay.io_argoproj_argocd"));
-        }
+    /** Returns whether the lab uses stand-ins and the simulated internet instead of the real internet. */
+    static boolean isOffline() {
+        Path mode = STATE.resolve("mode");
+        assertTrue(Files.exists(mode), "The lab is not set up. Run the tests with src/lab/run-tests.");
+        return read(mode).strip().equals("offline");
     }
 
-    /** Runs a command of the lab, which must end with 0. */
-    static String lab(String... words) {
-        return done(command(List.of(FOLDER.resolve("lab").toString()), words));
+    /** Fails, rather than skips, a test that cannot run in online mode. */
+    static void requireOffline(String dependency) {
+        assertTrue(isOffline(), "This test needs the offline lab for " + dependency + ". See docs/testing.md.");
     }
 
-    /** Fresh machines, and the played internet around them. */
-    static void fresh(int nodes) {
-        lab("up", String.valueOf(nodes), "--fresh");
-        world("up");
+    /** Runs a {@code lab} command, which must succeed, and returns its output. */
+    static String run(String... arguments) {
+        return execute(concat(List.of(SCRIPT.toString()), arguments));
     }
 
-    /** Another machine in the place of one, with nothing on it. */
-    static void wipe(String node) {
-        lab("cut", node);
-        Path disk = STATE.resolve("nodes").resolve(node);
-        done(List.of("sh", "-c", "umount -l \"$1/root\"; rm -rf \"$1\"", "wipe", disk.toString()));
-        // It has another network card: the desk would go on calling the old one for half a minute.
-        lab("exec", "ip", "neigh", "flush", "all");
-        lab("boot", node);
+    /** Runs a shell script as root on a node, and returns its output. */
+    static String ssh(String node, String script) {
+        return run("ssh", node, script);
     }
 
-    /** Its fingerprint, as somebody at the machine reads it. */
+    /** Replaces all nodes with {@code count} empty ones. */
+    static void resetNodes(int count) {
+        run("up", String.valueOf(count), "--fresh");
+    }
+
+    /** Returns the fingerprint of a node's SSH host key, read on the node itself. */
     static String hostKey(String node) {
-        return lab("ssh", node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub")
-                .split(" ")[1];
+        return ssh(node, "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub | cut -d' ' -f2")
+                .strip();
     }
 
-    /** A cluster by hand, on as many machines; says how long each part took. */
-    static String bare(int nodes) {
-        return done(List.of(FOLDER.resolve("bare").toString(), String.valueOf(nodes)));
+    /** Returns whether an API server responds at an IP address within a second. */
+    static boolean isApiReachable(String ip) {
+        return succeeds("exec", "curl", "-skf", "-m", "1", "-o", "/dev/null", "https://" + ip + ":6443/ping");
     }
 
-    /** Runs a command of the played internet, which must end with 0. */
-    static String world(String... words) {
-        return done(command(List.of(FOLDER.resolve("world/world").toString()), words));
-    }
-
-    /** At the desk, where Hearth runs. */
-    static Process atDesk(Map<String, String> environment, Path output, List<String> words) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                command(List.of(FOLDER.resolve("lab").toString(), "exec"), words.toArray(String[]::new)));
-        builder.environment().putAll(environment);
-        return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
-    }
-
-    static String kubectl(Path kubeconfig, String... words) {
-        return lab(command(
-                        List.of(
-                                "exec",
-                                STATE.resolve("bin/k3s").toString(),
-                                "kubectl",
-                                "--kubeconfig",
-                                kubeconfig.toString()),
-                        words)
-                .toArray(String[]::new));
-    }
-
-    /** Whether {@code https://ADDRESS:6443/ping} answers within a second. */
-    static boolean pings(String address) {
+    private static boolean succeeds(String... arguments) {
         try {
-            return new ProcessBuilder(
-                                    FOLDER.resolve("lab").toString(),
-                                    "exec",
-                                    "curl",
-                                    "-skf",
-                                    "-m",
-                                    "1",
-                                    "-o",
-                                    "/dev/null",
-                                    "https://" + address + ":6443/ping")
+            return new ProcessBuilder(concat(List.of(SCRIPT.toString()), arguments))
                             .start()
                             .waitFor()
                     == 0;
@@ -109,12 +78,21 @@ final class Lab {
         }
     }
 
-    /** Seconds until it holds; fails with what was waited for. */
-    static double until(String what, BooleanSupplier holds) {
+    /** Starts a command on the workstation, with standard output and standard error redirected to {@code output}. */
+    static Process startOnWorkstation(Map<String, String> environment, Path output, List<String> command)
+            throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(concat(List.of(SCRIPT.toString(), "exec"), command.toArray(String[]::new)));
+        builder.environment().putAll(environment);
+        return builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    }
+
+    /** Polls until the condition is true and returns the seconds that took. Fails after {@link #TIMEOUT}. */
+    static double await(String description, BooleanSupplier condition) {
         long start = System.nanoTime();
-        while (!holds.getAsBoolean()) {
-            if (System.nanoTime() - start > HANGS.toNanos()) {
-                throw new AssertionError("not within " + HANGS.toSeconds() + " s: " + what);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
+                throw new AssertionError("Timed out after " + TIMEOUT.toSeconds() + " s waiting for " + description);
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(200);
@@ -122,34 +100,50 @@ final class Lab {
                 throw new IllegalStateException(e);
             }
         }
-        return (System.nanoTime() - start) / 1e9;
+        return secondsSince(start);
     }
 
-    private static List<String> command(List<String> start, String... words) {
-        List<String> all = new ArrayList<>(start);
-        all.addAll(List.of(words));
-        return all;
+    static double secondsSince(long startNanos) {
+        return (System.nanoTime() - startNanos) / 1e9;
     }
 
-    /** Runs a program, which must end with 0. */
-    static String done(List<String> words) {
+    /** Prints a duration to the test log. Durations are never asserted. */
+    static void report(String description, double seconds) {
+        System.out.printf(Locale.ROOT, "lab: %s: %.1f s%n", description, seconds);
+    }
+
+    /** Runs a program on the host, which must succeed, and returns its standard output and standard error. */
+    static String execute(List<String> command) {
         try {
             Path output = Files.createTempFile("lab", ".out");
-            Process process = new ProcessBuilder(words)
+            Process process = new ProcessBuilder(command)
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile())
                     .start();
-            boolean ended = process.waitFor(HANGS.toSeconds(), TimeUnit.SECONDS);
-            String text = Files.readString(output);
+            boolean exited = process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            String text = read(output);
             Files.delete(output);
-            if (!ended || process.exitValue() != 0) {
+            if (!exited || process.exitValue() != 0) {
                 process.destroyForcibly();
-                throw new AssertionError(String.join(" ", words)
-                        + (ended ? " ended with " + process.exitValue() : " did not end") + ":\n" + text);
+                String failure = exited ? " exited with code " + process.exitValue() : " timed out";
+                throw new AssertionError(String.join(" ", command) + failure + ":\n" + text);
             }
             return text;
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Reads a file that a process may still be writing, so an incomplete last character is not an error. */
+    static String read(Path file) {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static List<String> concat(List<String> first, String... rest) {
+        return Stream.concat(first.stream(), Stream.of(rest)).toList();
     }
 }

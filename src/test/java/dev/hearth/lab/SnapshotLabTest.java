@@ -2,6 +2,7 @@
 package dev.hearth.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,140 +20,138 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Going back to a snapshot on real machines, and what may go wrong on the way. Each part begins where the last ended.
+ * Restores etcd snapshots, including damaged and interrupted restores. The tests run in order, each on the state that
+ * the previous one left.
  */
 @Tag("lab")
-@ExtendWith(KeepNodeLogs.class)
+@ExtendWith(SaveNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SnapshotLabTest {
     private static final String SNAPSHOTS = "/var/lib/rancher/k3s/server/db/snapshots/";
-    private static final String MARK = "/var/lib/rancher/k3s/server/hearth-restore";
+    private static final String RESTORE_MARKER = "/var/lib/rancher/k3s/server/hearth-restore";
+    /** A ConfigMap that is created after the snapshot is taken. */
+    private static final String CANARY = "created-after-snapshot";
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
-    private static HearthAtDesk hearth;
-    private static String snapshot = "";
+    private static HearthCli hearth;
+    private static Kubectl kubectl;
+    private static String snapshot;
 
     @BeforeAll
-    static void threeServersAndASnapshot() throws Exception {
-        Lab.fresh(3);
-        hearth = new HearthAtDesk(folder);
-        planned(3);
-        done("apply");
-        done("snapshot take");
-        snapshot = Lab.lab("ssh", "node1", "cd " + SNAPSHOTS + " && ls -d hearth-*")
-                .strip();
-        kubectl("create", "configmap", "later");
+    static void buildClusterAndTakeSnapshot() throws IOException {
+        Lab.resetNodes(3);
+        hearth = HearthCli.in(directory);
+        kubectl = hearth.kubectl();
+        hearth.plan().writeControlPlane(3);
+        runSuccessfully("apply");
+        runSuccessfully("snapshot take");
+        snapshot = Lab.ssh("node1", "cd " + SNAPSHOTS + " && ls -d hearth-*").strip();
+        kubectl.run("create", "configmap", CANARY);
     }
 
     @Test
     @Order(1)
-    void aDamagedSnapshotLeavesTheClusterAsItWas() throws Exception {
-        Lab.lab("ssh", "node1", "cd " + SNAPSHOTS + " && head -c 100000 " + snapshot + " > damaged");
-        HearthAtDesk.Ended ended = hearth.run("snapshot restore", "damaged", "--confirm", "home");
-        assertEquals(List.of("snapshot-refused"), ended.failures(), ended.output());
-        done("apply");
-        assertTrue(later(), "what it had is there");
-        Lab.lab("ssh", "node1", "rm " + SNAPSHOTS + "damaged");
+    void damagedSnapshotLeavesDataUnchanged() {
+        Lab.ssh("node1", "cd " + SNAPSHOTS + " && head -c 100000 " + snapshot + " > damaged");
+        CommandResult result = hearth.run("snapshot restore", "damaged", "--confirm", "home");
+        assertEquals(List.of("snapshot-refused"), result.failureCodes(), result.output());
+        runSuccessfully("apply");
+        assertTrue(canaryExists());
+        Lab.ssh("node1", "rm " + SNAPSHOTS + "damaged");
     }
 
     @Test
     @Order(2)
-    void serversThatWereAllStoppedStartAgain() throws Exception {
+    void applyStartsServersThatWereAllStopped() {
         for (String node : List.of("node1", "node2", "node3")) {
-            Lab.lab("ssh", node, "systemctl disable --now k3s");
+            Lab.ssh(node, "systemctl disable --now k3s");
         }
-        done("apply");
-        assertTrue(later());
+        runSuccessfully("apply");
+        assertTrue(canaryExists());
     }
 
     @Test
     @Order(3)
-    void withoutPowerInTheMiddleNothingStartsUntilTheRestoreHasEnded() throws Exception {
-        Path output = folder.resolve("restore.log");
-        Process process = hearth.start("snapshot restore", output, snapshot, "--confirm", "home");
-        Lab.until(
-                "node1 is being reset",
-                () -> Lab.lab("ssh", "node1", "cat " + MARK + " 2>/dev/null || true")
+    void applyRefusesUntilInterruptedRestoreIsCompleted() throws InterruptedException {
+        RunningCommand restore = hearth.start("snapshot restore", snapshot, "--confirm", "home");
+        Lab.await(
+                "the cluster reset to start on node1",
+                () -> Lab.ssh("node1", "cat " + RESTORE_MARKER + " 2>/dev/null || true")
                         .contains("resetting"));
-        Lab.lab("cut", "node1");
-        process.destroyForcibly().waitFor();
-        Lab.lab("boot", "node1");
-        HearthAtDesk.Ended refused = hearth.run("apply");
+        Lab.run("cut", "node1");
+        restore.kill();
+        Lab.run("boot", "node1");
+        CommandResult refused = hearth.run("apply");
         assertNotEquals(0, refused.exitCode());
-        assertEquals(Set.of("restore-unfinished"), Set.copyOf(refused.failures()), refused.output());
-        done("snapshot restore", snapshot, "--confirm", "home");
-        assertTrue(!later(), "what came after the snapshot is gone");
-        unchanged();
+        assertEquals(Set.of("restore-unfinished"), Set.copyOf(refused.failureCodes()), refused.output());
+        runSuccessfully("snapshot restore", snapshot, "--confirm", "home");
+        assertFalse(canaryExists());
+        hearth.run("apply").assertNoChanges();
     }
 
     @Test
     @Order(4)
-    void aServerThatThePlanHasNotIsNamedBeforeAnyIsStopped() throws Exception {
-        planned(2);
-        HearthAtDesk.Ended ended = hearth.run("snapshot restore", snapshot, "--confirm", "home");
-        planned(3);
-        assertEquals(List.of("nodes-outside-plan"), ended.failures(), ended.output());
-        unchanged();
+    void refusesRestoreWhenServerIsMissingFromPlan() throws IOException {
+        hearth.plan().writeControlPlane(2);
+        CommandResult result = hearth.run("snapshot restore", snapshot, "--confirm", "home");
+        hearth.plan().writeControlPlane(3);
+        assertEquals(List.of("nodes-outside-plan"), result.failureCodes(), result.output());
+        hearth.run("apply").assertNoChanges();
     }
 
-    /** The snapshot has three servers, and the plan two. */
+    /** The snapshot contains three servers, but the plan has only two. */
     @Test
     @Order(5)
-    void aServerThatHasLeftDoesNotComeBackWithTheSnapshot() throws Exception {
-        done("remove-node", "node3", "--confirm", "node3", "--accept-quorum");
-        done("snapshot restore", snapshot, "--confirm", "home");
-        assertEquals("node1 node2", kubectl("get", "nodes", "-o", "jsonpath={.items[*].metadata.name}"));
-        unchanged();
+    void restoreDoesNotBringBackRemovedServer() {
+        runSuccessfully("remove-node", "node3", "--confirm", "node3", "--accept-quorum");
+        runSuccessfully("snapshot restore", snapshot, "--confirm", "home");
+        assertEquals(List.of("node1", "node2"), kubectl.nodeNames());
+        hearth.run("apply").assertNoChanges();
     }
 
-    /** What a new router does: every machine has another address, and the shared one has to be another too. */
+    /** Simulates a new router: every node gets a new IP address, and the VIP has to change too. */
     @Test
     @Order(6)
-    void atOtherAddressesTheClusterBeginsAnewWithWhatItHas() throws Exception {
-        kubectl("create", "configmap", "later");
-        hearth.move(1, 31);
-        hearth.move(2, 32);
-        hearth.share(199);
-        planned(2);
-        assertEquals(List.of("servers-moved"), hearth.run("repair").failures());
-        done("snapshot restore", "now@node1", "--confirm", "home");
-        done("repair");
-        assertTrue(later());
-        unchanged();
+    void clusterResetKeepsDataAfterAllAddressesChange() throws IOException {
+        kubectl.run("create", "configmap", CANARY);
+        changeIp(1, 31);
+        changeIp(2, 32);
+        hearth.plan().setVipOctet(199);
+        hearth.plan().writeControlPlane(2);
+        assertEquals(List.of("servers-moved"), hearth.run("repair").failureCodes());
+        runSuccessfully("snapshot restore", "now@node1", "--confirm", "home");
+        runSuccessfully("repair");
+        assertTrue(canaryExists());
+        hearth.run("apply").assertNoChanges();
     }
 
     @Test
     @Order(7)
-    void theServerThatIsLeftGoesOnWithWhatItHas() throws Exception {
-        Lab.lab("cut", "node2");
-        planned(1);
-        done("snapshot restore", "now@node1", "--confirm", "home");
-        assertTrue(later());
-        assertEquals("node1", kubectl("get", "nodes", "-o", "jsonpath={.items[*].metadata.name}"));
-        unchanged();
+    void clusterResetKeepsDataOnLastSurvivingServer() throws IOException {
+        Lab.run("cut", "node2");
+        hearth.plan().writeControlPlane(1);
+        runSuccessfully("snapshot restore", "now@node1", "--confirm", "home");
+        assertTrue(canaryExists());
+        assertEquals(List.of("node1"), kubectl.nodeNames());
+        hearth.run("apply").assertNoChanges();
     }
 
-    private static void planned(int servers) throws IOException {
-        hearth.plan(servers, "releases: " + Lab.STATE.resolve("mirror/releases-upstream.yaml"));
+    /** Changes the address in the background, because the change breaks the SSH connection. */
+    private static void changeIp(int node, int octet) {
+        Lab.ssh("node" + node, """
+                systemd-run -q sh -c 'sleep 1; ip addr flush dev eth0; ip addr add 192.168.5.%d/24 dev eth0
+                  ip route add default via 192.168.5.1; systemctl restart --no-block k3s'
+                """.formatted(octet));
+        hearth.plan().setNodeOctet(node, octet);
     }
 
-    private static void done(String command, String... more) throws IOException, InterruptedException {
-        HearthAtDesk.Ended ended = hearth.run(command, more);
-        assertEquals(0, ended.exitCode(), ended.output());
-        System.out.printf("lab: %s %.1f s%n", command, ended.seconds());
+    private static void runSuccessfully(String command, String... options) {
+        Lab.report(command, hearth.run(command, options).assertSuccess().seconds());
     }
 
-    private static void unchanged() throws IOException, InterruptedException {
-        assertEquals(List.of(), hearth.run("apply").acted());
-    }
-
-    private static boolean later() {
-        return kubectl("get", "configmaps", "-o", "name").contains("later");
-    }
-
-    private static String kubectl(String... words) {
-        return Lab.kubectl(hearth.kubeconfig(), words);
+    private static boolean canaryExists() {
+        return kubectl.run("get", "configmaps", "-o", "name").contains(CANARY);
     }
 }

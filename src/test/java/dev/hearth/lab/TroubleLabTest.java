@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -22,193 +20,194 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What happens at homes, at moments that nobody chose, on real machines. {@code -Dhearth.troubles=50} for more of them,
- * {@code -Dhearth.seed=N} for the same moments again. Each part begins where the last ended.
+ * Injects kills, power cuts and network outages at random moments. {@code -Dhearth.troubles=N} sets the number of
+ * faults, and {@code -Dhearth.seed=N} repeats the same delays. The tests run in order, each on the state that the
+ * previous one left.
  */
 @Tag("lab")
-@ExtendWith(KeepNodeLogs.class)
+@ExtendWith(SaveNodeLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TroubleLabTest {
-    private static final int TROUBLES = Integer.getInteger("hearth.troubles", 3);
-    /** Seconds without a cable. */
-    private static final List<Integer> UNPLUGGED = List.of(5, 30, 120);
-
-    private static final String UPSTREAM = "releases: " + Lab.STATE.resolve("mirror/releases-upstream.yaml");
+    private static final int FAULTS = Integer.getInteger("hearth.troubles", 3);
+    private static final List<Integer> OUTAGE_SECONDS = List.of(5, 30, 120);
+    private static final List<String> NODES = List.of("node1", "node2", "node3");
     private static final long SEED = Long.getLong("hearth.seed", System.nanoTime());
     private static final Random RANDOM = new Random(SEED);
 
     @TempDir
-    static Path folder;
+    static Path directory;
 
-    private static HearthAtDesk hearth;
+    private static HearthCli hearth;
+    private static Kubectl kubectl;
 
     @BeforeAll
-    static void twoMachines() throws IOException {
+    static void startWithTwoNodes() throws IOException {
         System.out.println("lab: -Dhearth.seed=" + SEED);
-        hearth = new HearthAtDesk(folder);
-        fresh(2);
-    }
-
-    /** New machines have new keys. */
-    private static void fresh(int nodes) throws IOException {
-        Lab.fresh(nodes);
-        Files.deleteIfExists(folder.resolve("config/hearth/known_hosts"));
-        hearth.plan(nodes, UPSTREAM);
+        hearth = HearthCli.in(directory);
+        kubectl = hearth.kubectl();
+        resetLab(2);
     }
 
     @Test
     @Order(1)
-    void killedAtAnyMomentItGoesOn() throws Exception {
-        Path output = folder.resolve("killed.log");
-        for (int killed = 0; killed < TROUBLES; ) {
-            Process process = hearth.start("apply", output);
-            if (process.waitFor(5_000 + RANDOM.nextInt(20_000), TimeUnit.MILLISECONDS)) {
-                assertEquals(0, process.exitValue(), Files.readString(output));
-                ready("after " + killed + " kills");
-                fresh(2);
+    void resumesAfterBeingKilledAtRandomMoments() throws Exception {
+        int kills = 0;
+        while (kills < FAULTS) {
+            RunningCommand apply = hearth.start("apply");
+            if (apply.exitsWithin(5_000L + RANDOM.nextInt(20_000))) {
+                apply.awaitExit().assertSuccess();
+                assertConverges("after " + kills + " kills");
+                resetLab(2);
             } else {
-                process.destroyForcibly().waitFor();
-                killed++;
+                apply.kill();
+                kills++;
             }
         }
-        ready("after the last kill");
+        assertConverges("after the last kill");
     }
 
     @Test
     @Order(2)
-    void aThirdServerRestartsNothingElsewhere() throws Exception {
-        Lab.lab("up", "3");
-        Starts before = Starts.of(hearth.kubeconfig(), List.of("node1", "node2"));
-        HearthAtDesk.Ended ended = hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13");
-        assertEquals(0, ended.exitCode(), ended.output());
-        System.out.printf("lab: the third server joined, checks and all: %.1f s%n", ended.seconds());
-        before.stillIn(Starts.of(hearth.kubeconfig(), List.of("node1", "node2")));
+    void addsThirdServerWithoutRestartingAnything() {
+        Lab.run("up", "3");
+        StartTimes before = StartTimes.of(kubectl, "node1", "node2");
+        hearth.run("add-node", "--name", "node3", "--host", "192.168.5.13")
+                .assertSuccess()
+                .report("add a third server");
+        before.assertNotRestarted(StartTimes.of(kubectl, "node1", "node2"));
     }
 
     @Test
     @Order(3)
-    void whicheverLosesItsPowerTheSharedAddressAnswers() {
-        for (String node : List.of("node1", "node2", "node3")) {
-            Lab.lab("cut", node);
-            System.out.printf(
-                    "lab: the API answers %.1f s after %s was cut%n",
-                    Lab.until("the API without " + node, TroubleLabTest::answers), node);
-            Lab.lab("boot", node);
-            Lab.until(node + " back", () -> voters() == 3);
+    void apiStaysReachableWhenAnyOneServerLosesPower() {
+        for (String node : NODES) {
+            Lab.run("cut", node);
+            Lab.report(
+                    "API reachable after cutting " + node,
+                    Lab.await("the API server without " + node, () -> Lab.isApiReachable(Lab.VIP)));
+            Lab.run("boot", node);
+            kubectl.awaitHealthyServers(3);
         }
     }
 
     /**
-     * A name is taken out of the certificate, ServiceLB comes back on one server, and a dead server's machine is
-     * another one.
+     * First one server loses the VIP from its TLS SANs and re-enables ServiceLB. Then another is replaced by an empty
+     * machine.
      */
     @Test
     @Order(4)
-    void whatHandsAndAgeDidIsRepairedAndTheirOwnObjectsStay() throws Exception {
-        kubectl("create", "namespace", "own");
-        kubectl("-n", "own", "create", "configmap", "kept", "--from-literal=a=b");
-        String own = kubectl("-n", "own", "get", "configmap", "kept", "-o", "yaml");
-        Lab.lab(
-                "ssh",
+    void repairsDriftAndReplacedServerWithoutTouchingUserObjects() {
+        kubectl.run("create", "namespace", "user");
+        kubectl.run("-n", "user", "create", "configmap", "kept", "--from-literal=a=b");
+        String userObject = kubectl.run("-n", "user", "get", "configmap", "kept", "-o", "yaml");
+
+        Lab.ssh(
                 "node2",
-                "sed -i 's/^.*192.168.5.200.*$//; /servicelb/d' /etc/rancher/k3s/config.yaml && systemctl restart k3s");
-        Lab.until("node2 back", () -> voters() == 3);
-        repaired();
-        Lab.wipe("node3");
-        Lab.until("node3 seen as gone", () -> voters() == 2);
-        HearthAtDesk.Ended refused = hearth.run("repair");
-        assertEquals(3, refused.exitCode(), () -> "another key than before is nobody's word: " + refused.output());
-        assertTrue(refused.output().contains("ssh-host-key-changed"), refused.output());
-        repaired("--host-key", "node3=" + Lab.hostKey("node3"));
-        assertEquals(own, kubectl("-n", "own", "get", "configmap", "kept", "-o", "yaml"));
+                "sed -i 's/^.*192.168.5.200.*$//; /servicelb/d' /etc/rancher/k3s/config.yaml"
+                        + " && systemctl restart k3s");
+        kubectl.awaitHealthyServers(3);
+        assertRepairs();
+
+        Lab.run("replace", "node3");
+        kubectl.awaitHealthyServers(2);
+        hearth.run("repair").assertExitCode(3).assertOutputContains("ssh-host-key-changed");
+        assertRepairs("--host-key", "node3=" + Lab.hostKey("node3"));
+        assertEquals(userObject, kubectl.run("-n", "user", "get", "configmap", "kept", "-o", "yaml"));
     }
 
     @Test
     @Order(5)
-    void withoutPowerOrCableItGoesOnWhenTheyAreBack() throws Exception {
-        Path output = folder.resolve("trouble.log");
-        fresh(3);
-        for (int troubles = 0; troubles < TROUBLES; ) {
-            int before = troubles;
-            Process process = hearth.start("apply", output);
-            while (troubles < TROUBLES && !process.waitFor(5_000 + RANDOM.nextInt(40_000), TimeUnit.MILLISECONDS)) {
-                System.out.println("lab: " + trouble(troubles++));
+    void resumesAfterPowerCutsAndNetworkOutages() throws Exception {
+        resetLab(3);
+        String lastOutput = "";
+        int faults = 0;
+        while (faults < FAULTS) {
+            int faultsBefore = faults;
+            RunningCommand apply = hearth.start("apply");
+            while (faults < FAULTS && !apply.exitsWithin(5_000L + RANDOM.nextInt(40_000))) {
+                injectFault(faults++);
             }
-            assertTrue(process.waitFor(Lab.HANGS.toSeconds(), TimeUnit.SECONDS), () -> "it hangs: " + output);
-            Lab.until("SSH again", () -> Lab.lab("status").lines().allMatch(line -> line.endsWith(" up")));
-            assertTrue(process.exitValue() == 0 || troubles > before, Files.readString(output));
-            if (process.exitValue() == 0 && troubles < TROUBLES) {
-                ready("after " + troubles + " troubles");
-                fresh(3);
+            CommandResult result = apply.awaitExit();
+            lastOutput = result.output();
+            Lab.await(
+                    "all nodes to be running", () -> Lab.run("status").lines().allMatch(line -> line.endsWith(" up")));
+            assertTrue(result.exitCode() == 0 || faults > faultsBefore, result.output());
+            if (result.exitCode() == 0 && faults < FAULTS) {
+                assertConverges("after " + faults + " faults");
+                resetLab(3);
             }
         }
-        ready(Files.readString(output));
+        assertConverges(lastOutput);
     }
 
-    /** The longest for the second server: once it votes, the first one has no quorum without it. */
+    /** The second server gets the longest outage: once it is a voting member, the first has no quorum without it. */
     @Test
     @Order(6)
-    void aCableThatIsPulledInAJoinCostsAnotherRunAtMost() throws Exception {
-        Path output = folder.resolve("cable.log");
-        fresh(4);
+    void networkOutageDuringJoinNeedsAtMostOneMoreRun() throws Exception {
+        resetLab(4);
         int servers = 1;
-        for (int seconds : UNPLUGGED.reversed()) {
-            hearth.plan(++servers, UPSTREAM);
+        for (int seconds : OUTAGE_SECONDS.reversed()) {
+            hearth.plan().writeControlPlane(++servers);
             String node = "node" + servers;
-            Process process = hearth.start("apply", output);
-            assertTrue(HearthAtDesk.comesTo(node + "/join-server", process, output), Files.readString(output));
-            assertFalse(
-                    process.waitFor(RANDOM.nextInt(8_000), TimeUnit.MILLISECONDS),
-                    "the join was over before the cable was pulled");
-            String trouble = unplugged(node, seconds);
-            HearthAtDesk.Ended ended = HearthAtDesk.ended("apply", process, output);
-            System.out.println("lab: " + trouble + " in its join; failures: " + ended.failures());
-            ready(ended.output());
-            assertEquals(servers, voters());
+            RunningCommand apply = hearth.start("apply");
+            assertTrue(apply.awaitStep(node + "/join-server"), apply::output);
+            assertFalse(apply.exitsWithin(RANDOM.nextInt(8_000)), "the join finished before the outage began");
+            unplug(node, seconds);
+            CommandResult result = apply.awaitExit();
+            System.out.println("lab: failures during the join: " + result.failureCodes());
+            assertConverges(result.output());
+            assertEquals(servers, kubectl.healthyServers().size());
         }
     }
 
-    private static String unplugged(String node, int seconds) throws InterruptedException {
-        Lab.lab("unplug", node);
+    private static void resetLab(int nodes) throws IOException {
+        Lab.resetNodes(nodes);
+        hearth.forgetHostKeys();
+        hearth.plan().writeControlPlane(nodes);
+    }
+
+    /** Cycles through five faults: a power cut of all nodes, a network outage, and a power cut of each single node. */
+    private static void injectFault(int number) throws InterruptedException {
+        switch (number % 5) {
+            case 0 -> powerCycle(NODES);
+            case 1 ->
+                unplug(
+                        NODES.get(RANDOM.nextInt(NODES.size())),
+                        OUTAGE_SECONDS.get(RANDOM.nextInt(OUTAGE_SECONDS.size())));
+            default -> powerCycle(List.of(NODES.get(number % 5 - 2)));
+        }
+    }
+
+    private static void powerCycle(List<String> nodes) {
+        System.out.println("lab: cutting the power of " + nodes);
+        nodes.forEach(node -> Lab.run("cut", node));
+        nodes.forEach(node -> Lab.run("boot", node));
+    }
+
+    private static void unplug(String node, int seconds) throws InterruptedException {
+        System.out.println("lab: unplugging " + node + " for " + seconds + " s");
+        Lab.run("unplug", node);
         TimeUnit.SECONDS.sleep(seconds);
-        Lab.lab("plug", node);
-        return node + " had no cable for " + seconds + " s";
+        Lab.run("plug", node);
     }
 
-    /** Five kinds, one after the other, so that fifty troubles are ten of each. */
-    private static String trouble(int number) throws InterruptedException {
-        List<String> all = List.of("node1", "node2", "node3");
-        if (number % 5 == 0) {
-            all.forEach(node -> Lab.lab("cut", node));
-            all.forEach(node -> Lab.lab("boot", node));
-            return "all three lost their power";
-        } else if (number % 5 == 1) {
-            return unplugged(all.get(RANDOM.nextInt(all.size())), UNPLUGGED.get(RANDOM.nextInt(UNPLUGGED.size())));
+    /** Asserts that one more apply succeeds and the next changes nothing. */
+    private static void assertConverges(String context) {
+        try {
+            hearth.run("apply").assertSuccess();
+            hearth.run("apply").assertNoChanges();
+        } catch (AssertionError e) {
+            throw new AssertionError("The cluster did not converge. Context: " + context, e);
         }
-        String one = all.get(number % 5 - 2);
-        Lab.lab("cut", one);
-        Lab.lab("boot", one);
-        return one + " lost its power";
     }
 
-    /** Run again, all is done; and once more, nothing is left to do. */
-    private static void ready(String before) throws Exception {
-        HearthAtDesk.Ended ended = hearth.run("apply");
-        assertEquals(0, ended.exitCode(), () -> before + "\n\n" + ended.output());
-        HearthAtDesk.Ended again = hearth.run("apply");
-        assertEquals(0, again.exitCode(), again.output());
-        assertEquals(List.of(), again.acted(), before);
-    }
-
-    private static void repaired(String... more) throws Exception {
-        HearthAtDesk.Ended ended = hearth.run("repair", more);
-        assertEquals(0, ended.exitCode(), ended.output());
-        List<String> steps = new ArrayList<>(ended.acted());
-        assertTrue(!steps.isEmpty(), ended.output());
-        assertEquals(3, voters());
+    private static void assertRepairs(String... options) {
+        CommandResult result = hearth.run("repair", options).assertSuccess();
+        assertFalse(result.changedSteps().isEmpty(), result.output());
+        assertEquals(NODES, kubectl.healthyServers());
         assertEquals(
                 "",
-                kubectl(
+                kubectl.run(
                         "-n",
                         "kube-system",
                         "get",
@@ -217,29 +216,6 @@ class TroubleLabTest {
                         "svccontroller.k3s.cattle.io/svcname",
                         "-o",
                         "name"));
-        assertEquals(0, hearth.run("status", "--steps").exitCode());
-    }
-
-    private static boolean answers() {
-        return Lab.pings("192.168.5.200");
-    }
-
-    private static String kubectl(String... words) {
-        return Lab.kubectl(hearth.kubeconfig(), words);
-    }
-
-    private static long voters() {
-        try {
-            return kubectl(
-                            "get",
-                            "nodes",
-                            "-o",
-                            "jsonpath={range .items[*]}{.status.conditions[?(@.type=='Ready')].status}{.status.conditions[?(@.type=='EtcdIsVoter')].status}{'\\n'}{end}")
-                    .lines()
-                    .filter("TrueTrue"::equals)
-                    .count();
-        } catch (AssertionError unreachable) {
-            return -1;
-        }
+        hearth.run("status", "--steps").assertSuccess();
     }
 }

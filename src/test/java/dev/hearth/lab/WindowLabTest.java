@@ -18,8 +18,6 @@ import dev.hearth.ui.kit.Tour;
 import dev.hearth.ui.kit.Ui;
 import dev.hearth.ui.kit.Watchdog;
 import dev.hearth.ui.wizard.PageId;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,9 +37,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The whole window with real machines behind it, at the desk, by keys alone: planned, checked, built, looked at, put
- * back from a snapshot, and adopted by another Hearth. The machines are empty at the beginning. A lab where Argo CD was
- * not built gets the control plane alone.
+ * Drives the UI with the keyboard against empty lab nodes: plans, checks and builds a cluster, restores a snapshot, and
+ * then imports the cluster into a second installation. Runs on the lab's workstation.
  */
 @Tag("desk")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -56,50 +53,43 @@ class WindowLabTest {
 
     @Test
     @Order(1)
-    void aClusterIsBuiltAndPutBack() throws Exception {
-        boolean platform = Lab.hasArgoCd();
-        Path begun = Files.writeString(
-                folder.resolve("begun.yaml"),
-                "schema: 1\nname: home\n" + (platform ? "" : "scope: control-plane\n") + "advanced: {releases: "
-                        + Lab.STATE.resolve("mirror/releases-upstream.yaml") + "}\n");
-        at("first", () -> {
-            Ui.run(() -> desk.window().session().open(begun));
-            network();
-            nodes();
-            if (platform) {
-                platform();
-            }
+    void buildsClusterAndRestoresSnapshot() throws Exception {
+        Path draft =
+                Files.writeString(folder.resolve("draft.yaml"), "schema: 1\nname: home\n" + PlanFile.releasesSection());
+        withInstallation("first", () -> {
+            Ui.run(() -> desk.window().session().open(draft));
+            fillNetworkPage();
+            fillNodesPage();
+            fillPlatformPages();
             long start = System.nanoTime();
-            build();
-            System.out.printf(
-                    "lab: built in the window, checks and review before it not counted: %.1f s%n",
-                    (System.nanoTime() - start) / 1e9);
-            healthy("3 of 3 servers vote");
-            snapshot();
+            buildCluster();
+            Lab.report("build in the UI", Lab.secondsSince(start));
+            assertHealthy("3 of 3 servers vote");
+            takeAndRestoreSnapshot();
         });
     }
 
-    /** The one that was just built; it may be anybody's. */
+    /** Imports the cluster that the first test built. */
     @Test
     @Order(2)
-    void anotherHearthAdoptsIt() {
-        at("second", this::adopt);
+    void secondInstallationImportsCluster() {
+        withInstallation("second", this::importCluster);
     }
 
-    private void at(String home, Runnable visit) {
-        Path own = folder.resolve(home);
+    private void withInstallation(String home, Runnable scenario) {
+        Path root = folder.resolve(home);
         Folders folders =
-                new Folders(own.resolve("config"), own.resolve("data"), own.resolve("cache"), own.resolve("state"));
-        try (Desk opened = Desk.inTime(new HomeWorkbench(folders, Map.of(), own), Texts.in(Locale.ENGLISH));
-                Tour way = new Tour(opened, Watchdog.ofATour())) {
+                new Folders(root.resolve("config"), root.resolve("data"), root.resolve("cache"), root.resolve("state"));
+        try (Desk opened = Desk.inTime(new HomeWorkbench(folders, Map.of(), root), Texts.in(Locale.ENGLISH));
+                Tour startedTour = new Tour(opened, Watchdog.ofATour())) {
             desk = opened;
             keys = opened.keys;
-            tour = way;
-            visit.run();
+            tour = startedTour;
+            scenario.run();
         }
     }
 
-    private void network() {
+    private void fillNetworkPage() {
         tour.shows(PageId.NETWORK, "name");
         keys.tabTo("network-subnet").retype("192.168.5.0/24");
         keys.tabTo("network-gateway").retype("192.168.5.1");
@@ -108,29 +98,26 @@ class WindowLabTest {
         keys.tabTo("network-vip").retype("192.168.5.200");
         keys.tabTo("network-pool").retype("192.168.5.201-192.168.5.220");
         keys.tabTo("network-traefik").retype("192.168.5.201");
-        look();
-        next(PageId.NODES);
+        scanNetwork();
+        advanceTo(PageId.NODES);
     }
 
-    /**
-     * Nothing was said of the machines yet; they are seen from this computer alone, which is the gateway here and does
-     * not ask itself.
-     */
-    private void look() {
+    /** No node is configured yet, so only this computer scans. It is also the gateway, and does not probe itself. */
+    private void scanNetwork() {
         long start = System.nanoTime();
         keys.tabTo("look").press(KeyCode.ENTER);
-        until("the LAN was looked at", () -> text("look-said").startsWith("Looked"));
-        System.out.printf("lab: the LAN looked at in the window: %.1f s%n", (System.nanoTime() - start) / 1e9);
+        await("the network scan", () -> text("look-said").startsWith("Looked"));
+        Lab.report("network scan in the UI", Lab.secondsSince(start));
         Occupancy seen = desk.window().session().draft().seenProperty().get();
         for (String node : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
-            Sighting one =
-                    seen.at(Ipv4.of(node)).orElseThrow(() -> new AssertionError(node + " was not seen: " + seen));
-            assertFalse(one.mac().isEmpty() && one.name().isEmpty(), one::toString);
+            Sighting device =
+                    seen.at(Ipv4.of(node)).orElseThrow(() -> new AssertionError(node + " was not found: " + seen));
+            assertFalse(device.mac().isEmpty() && device.name().isEmpty(), device::toString);
         }
         assertTrue(text("look-said").contains(String.valueOf(seen.sightings().size())), () -> text("look-said"));
     }
 
-    private void nodes() {
+    private void fillNodesPage() {
         for (int i = 1; i <= 3; i++) {
             keys.tabTo("node-table").press(KeyCode.HOME);
             for (int down = 1; down < i; down++) {
@@ -138,171 +125,159 @@ class WindowLabTest {
             }
             keys.tabTo("nodes-host").retype("192.168.5.1" + i);
         }
-        login();
+        enterSshLogin();
         keys.tabTo("next").press(KeyCode.ENTER);
-        trust();
-        until(
-                "the checks are over",
+        trustHostKeys();
+        await(
+                "the preflight checks",
                 () -> desk.window().session().nodes().preflight().current());
-        accept();
-        next(PageId.CERTIFICATES);
+        acceptContainerWarnings();
+        advanceTo(PageId.CERTIFICATES);
     }
 
-    private void login() {
+    private void enterSshLogin() {
         keys.tabTo("ssh-user").retype("homelab");
-        keys.tabTo("ssh-key").retype(Lab.STATE.resolve("id_ed25519").toString());
-        keys.tabTo("ssh-sudo-secret").type("correct-horse");
+        keys.tabTo("ssh-key").retype(Lab.SSH_KEY.toString());
+        keys.tabTo("ssh-sudo-secret").type(Lab.SUDO_PASSWORD);
     }
 
-    private void trust() {
-        until("the host keys are shown", () -> there("host-key-dialog"));
+    private void trustHostKeys() {
+        await("the host key dialog", () -> exists("host-key-dialog"));
         keys.tabTo("host-key-trust").press(KeyCode.ENTER);
     }
 
-    /**
-     * Containers have no clock and no kernel of their own: that is so on the lab, and nothing else may be in the way.
-     */
-    private void accept() {
+    /** Containers have no kernel or clock of their own. No other preflight check may fail. */
+    private void acceptContainerWarnings() {
         for (String check : List.of("os-virt", "time-sync")) {
-            String tick = Ui.get(() -> desk.scene().getRoot().lookupAll(".check-box").stream()
+            String checkBoxId = Ui.get(() -> desk.scene().getRoot().lookupAll(".check-box").stream()
                     .map(Node::getId)
                     .filter(id -> id != null && id.contains(check))
                     .findFirst()
                     .orElseThrow());
-            keys.tabTo(tick).press(KeyCode.SPACE);
+            keys.tabTo(checkBoxId).press(KeyCode.SPACE);
         }
         assertEquals(0, tour.problems());
     }
 
-    /** With an authority of the cluster's own, and without a repository. */
-    private void platform() {
-        next(PageId.GIT);
-        next(PageId.RECOVERY);
+    /** Keeps the defaults: a private CA and no Git repository. */
+    private void fillPlatformPages() {
+        advanceTo(PageId.GIT);
+        advanceTo(PageId.RECOVERY);
         keys.tabTo("recovery-file").retype(folder.resolve("home.kit.age").toString());
         keys.tabTo("recovery-passphrase").type("lantern-orbit-mussel-thirteen");
         keys.tabTo("recovery-repeat").type("lantern-orbit-mussel-thirteen");
         keys.tabTo("recovery-kept-at").type("a drawer");
     }
 
-    private void build() {
-        next(PageId.REVIEW);
-        until("the dry run has ended", () -> text("review-age").contains("now"));
+    private void buildCluster() {
+        advanceTo(PageId.REVIEW);
+        await("the dry run", () -> text("review-age").contains("now"));
         assertEquals(0, tour.problems());
-        next(PageId.RUN);
-        until("the cluster is ready", () -> {
-            assertFalse(visible("run-retry"), () -> text("run-outcome"));
+        advanceTo(PageId.RUN);
+        await("the build to finish", () -> {
+            assertFalse(isVisible("run-retry"), () -> text("run-outcome"));
             return text("next").contains("proof");
         });
-        next(PageId.DONE);
-        until("the proofs are counted", () -> there("done-proved"));
-        String proved = text("done-proved");
-        assertEquals(proved.replaceAll(".* ", ""), proved.replaceAll(" .*", ""), proved);
-        next(PageId.CLUSTER);
+        advanceTo(PageId.DONE);
+        await("the verification summary", () -> exists("done-proved"));
+        String summary = text("done-proved");
+        assertEquals(summary.replaceAll(".* ", ""), summary.replaceAll(" .*", ""), summary);
+        advanceTo(PageId.CLUSTER);
     }
 
-    private void healthy(String votes) {
-        until(
-                "it was looked at",
+    private void assertHealthy(String quorumText) {
+        await(
+                "the health check",
                 () -> text("cluster-headline").contains("Healthy")
                         && text("cluster-age").startsWith("Looked"));
         assertTrue(
                 Ui.get(() -> desk.scene().getRoot().lookupAll(".label").stream()
-                        .anyMatch(label -> ((Labeled) label).getText().contains(votes))),
-                votes);
+                        .anyMatch(label -> ((Labeled) label).getText().contains(quorumText))),
+                quorumText);
     }
 
-    /** What was made after the snapshot is gone when the cluster is put back. */
-    private void snapshot() {
+    /** An object that is created after the snapshot must be gone after the restore. */
+    private void takeAndRestoreSnapshot() {
         keys.tabTo("cluster-snapshot").press(KeyCode.ENTER);
-        until("snapshots are shown", () -> there("aftercare-dialog"));
+        await("the snapshot dialog", () -> exists("aftercare-dialog"));
         keys.tabTo("aftercare-go").press(KeyCode.ENTER);
-        errand();
+        awaitMaintenanceRun();
         kubectl("create", "configmap", "later");
         keys.tabTo("cluster-snapshot").press(KeyCode.ENTER);
-        until(
-                "the snapshot is listed",
+        await(
+                "the snapshot to be listed",
                 () -> Ui.get(() -> desk.scene().lookup("#snapshots") instanceof TableView<?> table
                         && !table.getItems().isEmpty()));
         keys.tabTo("snapshots").press(KeyCode.HOME);
         keys.tabTo("snapshot-restore").press(KeyCode.ENTER);
         keys.tabTo("aftercare-typed").type("home");
         keys.tabTo("aftercare-go").press(KeyCode.ENTER);
-        errand();
+        awaitMaintenanceRun();
         assertFalse(kubectl("get", "configmaps", "-o", "name").contains("later"));
-        healthy("3 of 3 servers vote");
+        assertHealthy("3 of 3 servers vote");
     }
 
-    /** A run of its own, which leads back to the cluster. */
-    private void errand() {
-        until("it runs", () -> page() == PageId.RUN);
-        until("it has ended", () -> {
-            assertFalse(visible("run-retry"), () -> text("run-outcome"));
+    /** Waits for a maintenance run to finish, then returns to the cluster page. */
+    private void awaitMaintenanceRun() {
+        await("the run to start", () -> currentPage() == PageId.RUN);
+        await("the run to finish", () -> {
+            assertFalse(isVisible("run-retry"), () -> text("run-outcome"));
             return text("next").contains("luster")
                     && !Ui.get(() -> desk.scene().lookup("#next").isDisabled());
         });
-        next(PageId.CLUSTER);
+        advanceTo(PageId.CLUSTER);
     }
 
-    private void adopt() {
+    private void importCluster() {
         tour.shows(PageId.WELCOME, "welcome-new");
         keys.tabTo("welcome-adoption").press(KeyCode.ENTER);
         keys.tabTo("name").retype("adopted");
         keys.tabTo("nodes-host").retype("192.168.5.12");
-        login();
+        enterSshLogin();
         keys.tabTo("adoption-next").press(KeyCode.ENTER);
-        trust();
-        until(
-                "what is there was seen",
+        trustHostKeys();
+        await(
+                "the cluster to be detected",
                 () -> text("adoption-next").contains("Open")
                         && !Ui.get(() -> desk.scene().lookup("#adoption-next").isDisabled()));
         keys.tabTo("adoption-next").press(KeyCode.ENTER);
-        // the other two machines
-        trust();
-        until("it is open", () -> page() == PageId.CLUSTER);
+        // The other two nodes are discovered from the first.
+        trustHostKeys();
+        await("the cluster page", () -> currentPage() == PageId.CLUSTER);
         assertEquals(3, desk.window().session().draft().get().nodes().size());
     }
 
-    private String kubectl(String... words) {
-        try {
-            Path kubeconfig = folder.resolve("first/data/clusters/home/kubeconfig");
-            ProcessBuilder builder = new ProcessBuilder(
-                    Lab.STATE.resolve("bin/k3s").toString(), "kubectl", "--kubeconfig", kubeconfig.toString());
-            builder.command().addAll(List.of(words));
-            Process process = builder.redirectErrorStream(true).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertEquals(0, process.waitFor(), said);
-            return said;
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+    private String kubectl(String... arguments) {
+        return new Kubectl(folder.resolve("first/data/clusters/home/kubeconfig")).run(arguments);
     }
 
-    private void next(PageId page) {
+    private void advanceTo(PageId page) {
         keys.tabTo("next").press(KeyCode.ENTER);
-        until("the page " + page, () -> page() == page);
+        await("the page " + page, () -> currentPage() == page);
     }
 
-    private PageId page() {
+    private PageId currentPage() {
         return desk.window().session().wizard().currentProperty().get();
     }
 
-    private boolean there(String id) {
+    private boolean exists(String id) {
         return Ui.get(() -> desk.scene().lookup("#" + id) != null);
     }
 
-    private boolean visible(String id) {
-        return Ui.get(() -> desk.scene().lookup("#" + id) instanceof Node node
-                && node.isVisible()
-                && node.getParent().isVisible());
+    private boolean isVisible(String id) {
+        return Ui.get(() -> {
+            Node node = desk.scene().lookup("#" + id);
+            return node != null && node.isVisible() && node.getParent().isVisible();
+        });
     }
 
     private String text(String id) {
         return Ui.get(() -> desk.scene().lookup("#" + id) instanceof Labeled labeled ? labeled.getText() : "");
     }
 
-    private void until(String what, BooleanSupplier holds) {
+    private void await(String description, BooleanSupplier condition) {
         try {
-            Lab.until(what, holds);
+            Lab.await(description, condition);
         } catch (AssertionError e) {
             desk.picture("lab-failed");
             throw e;

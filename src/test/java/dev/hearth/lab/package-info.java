@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Hearth on real machines: whole runs of the program, as a user starts it, against the lab. Tag lab, run with -Plab.
+ * End-to-end tests that run Hearth against the lab's Debian nodes. Run them with {@code src/lab/run-tests}; see
+ * {@code docs/testing.md}.
  */
 @NullMarked
 package dev.hearth.lab;

@@ -1,0 +1,42 @@
+# shellcheck shell=bash
+# Offline mode, sourced by "lab". The LAN has no route out. Stand-ins for k3s and kube-vip, the container images and a
+# simulated internet come from a directory outside this repository; docs/testing.md lists what it must contain.
+
+OFFLINE=$STATE/offline
+
+# Unpacks the stand-ins and images, unless this bundle has been unpacked before.
+unpack_bundle() {
+  local checksum
+  checksum=$(cat "$OFFLINE"/bundle/* | cksum)
+  [ "$(cat "$STATE/bundle.cksum" 2>/dev/null)" != "$checksum" ] || return 0
+  # The scripts below fetch packages with "apt-get download", which needs current package lists.
+  apt-get -qq -o DPkg::Lock::Timeout=300 update
+  mkdir -p "$STATE/bin"
+  zstd -d -q -f --long=27 "$OFFLINE/bundle/k3s.zst" -o "$STATE/bin/k3s"
+  chmod 755 "$STATE/bin/k3s"
+  install -m 644 "$OFFLINE/bundle/k3s-airgap-images-amd64.tar.zst" "$STATE/bin/"
+  "$OFFLINE/images/build" unbundle >/dev/null
+  echo "$checksum" >"$STATE/bundle.cksum"
+}
+
+mode_setup() {
+  install_packages zstd skopeo jq python3 iputils-ping bc binutils
+  unpack_bundle
+  "$OFFLINE/images/build"
+  "$OFFLINE/images/registry" fill >/dev/null
+  "$OFFLINE/publish"
+  mode_up
+}
+
+mode_up() {
+  "$OFFLINE/world/world" up >/dev/null
+  "$OFFLINE/images/registry" up
+}
+
+mode_down() {
+  "$OFFLINE/images/registry" down
+  "$OFFLINE/world/world" down
+}
+
+# The simulated internet's TLS certificates are signed by the lab's own CA.
+mode_prepare_node() { cat "$STATE/ca/ca.crt" >>"$1/etc/ssl/certs/ca-certificates.crt"; }

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.lab;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The downloads, ACME servers, Route 53 account and Git host of the offline lab. */
+final class SimulatedInternet {
+    /** The directory that was given to {@code lab setup --offline}. */
+    static final Path SOURCE = Lab.STATE.resolve("offline");
+    /** Lists the versions that the offline lab serves, which differ from those that Hearth ships. */
+    static final Path RELEASES = Lab.STATE.resolve("mirror/releases-upstream.yaml");
+
+    static final Path TRUST_STORE = Lab.STATE.resolve("world/truststore.p12");
+    static final Path CA_CERTIFICATE = Lab.STATE.resolve("ca/ca.crt");
+    static final Path ACME_PRODUCTION_ROOT = Lab.STATE.resolve("world/acme-production-root.pem");
+    static final String GIT_URL = "git@git.lab.example:homelab.git";
+    static final Path GIT_KEY = Lab.STATE.resolve("world/git_ed25519");
+
+    private static final Path GIT_REPOSITORY = Lab.STATE.resolve("world/git/homelab.git");
+    private static final Path ACCOUNTS = Lab.STATE.resolve("world/accounts.json");
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private SimulatedInternet() {}
+
+    static void resetGitRepository() {
+        Lab.execute(List.of(SOURCE.resolve("world/world").toString(), "git-reset"));
+    }
+
+    /** Returns the ID of the latest commit in the Git host's repository. */
+    static String gitHead() {
+        return Lab.execute(List.of("git", "--git-dir=" + GIT_REPOSITORY, "rev-parse", "main"))
+                .strip();
+    }
+
+    /** Returns the Route 53 user that has only the permissions listed in cert-manager's documentation. */
+    static JsonNode route53User() throws IOException {
+        return route53User(JSON.readTree(ACCOUNTS.toFile()));
+    }
+
+    private static ObjectNode route53User(JsonNode accounts) {
+        for (JsonNode user : accounts.at("/route53/users")) {
+            if (user.get("role").asText().equals("least")) {
+                return (ObjectNode) user;
+            }
+        }
+        throw new IllegalStateException(ACCOUNTS + " has no Route 53 user with the role 'least'");
+    }
+
+    /** Replaces the permissions of {@link #route53User()} and returns the previous ones. */
+    static List<String> setRoute53Permissions(List<String> actions) throws IOException {
+        JsonNode accounts = JSON.readTree(ACCOUNTS.toFile());
+        JsonNode previous = route53User(accounts).replace("allow", JSON.valueToTree(actions));
+        JSON.writerWithDefaultPrettyPrinter().writeValue(ACCOUNTS.toFile(), accounts);
+        return previous.valueStream().map(JsonNode::asText).toList();
+    }
+}
