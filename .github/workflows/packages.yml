@@ -1,4 +1,4 @@
-# Builds the packages on all three systems. Written, never run: see the README.
+# Builds the packages for Linux, macOS and Windows. This workflow has not been run yet.
 name: packages
 on:
   push:
@@ -23,7 +23,7 @@ jobs:
           distribution: temurin
           java-version: "25"
           cache: maven
-      - name: What the Linux packages are made with
+      - name: Install the Linux packaging tools
         if: runner.os == 'Linux'
         run: sudo apt-get -q update && sudo apt-get -qy install --no-install-recommends fakeroot rpm xvfb xauth libgtk-3-0t64 libxtst6 libxxf86vm1
       - run: installers/build

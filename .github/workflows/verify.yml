@@ -1,0 +1,29 @@
+name: verify
+on:
+  pull_request:
+  push:
+    branches: [main]
+permissions:
+  contents: read
+concurrency:
+  group: verify-${{ github.ref }}
+  cancel-in-progress: true
+jobs:
+  verify:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - name: Install the libraries that headless JavaFX needs
+        run: sudo .ci/install-packages libpango-1.0-0 libpangoft2-1.0-0 libfontconfig1 libfreetype6 openssh-client
+      - run: mvn -B -ntp verify -Pstrict
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: test-reports
+          path: target/*-reports/
