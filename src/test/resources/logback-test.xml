@@ -6,7 +6,7 @@
   </appender>
   <!-- Its tests make steps, listeners and journals fail by the hundred. -->
   <logger name="dev.hearth.engine.exec" level="OFF"/>
-  <!-- A watch that lost its server is ours to tell of (adapter.kube, NodesWatch). -->
+  <!-- A watch that lost its server is ours to tell of (adapter.kubernetes, NodesWatch). -->
   <logger name="io.fabric8.kubernetes.client.informers" level="OFF"/>
   <!-- Its tests cut connections under the server's hands: "Broken pipe" is what they are for. -->
   <logger name="org.apache.sshd" level="ERROR"/>

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth;
 
-/** Where Hearth starts. Not an Application, so that it also runs from a class path. */
+/**
+ * Entry point. It does not extend the JavaFX {@code Application} class, so that Hearth also runs from the class path.
+ */
 public final class Launcher {
     private Launcher() {}
 
     public static void main(String[] arguments) {
-        // Read once by the JDK, before the first connection: whoever needs a proxy has told the system, not us.
+        // Use the system proxy settings. The JDK reads this property once, before the first connection.
         System.setProperty("java.net.useSystemProxies", "true");
-        System.exit(dev.hearth.app.CommandLine.run(arguments));
+        System.exit(dev.hearth.bootstrap.ApplicationBootstrap.run(arguments));
     }
 }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Hearth: home machines to a k3s HA cluster, in one sitting. Only the launcher lives here; see the rooms below. */
+/**
+ * Hearth builds a highly available k3s cluster from machines on a home network. This package contains only the
+ * launcher.
+ */
 @NullMarked
 package dev.hearth;
 

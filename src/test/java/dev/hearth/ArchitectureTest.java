@@ -21,10 +21,10 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.hearth.engine.plan.Step;
 import java.util.Set;
 
-@AnalyzeClasses(locations = ArchitectureTest.Main.class)
+@AnalyzeClasses(locations = ArchitectureTest.MainClasses.class)
 class ArchitectureTest {
-    /** Its classes alone: by package, ArchUnit looks through every library first. */
-    static final class Main implements LocationProvider {
+    /** Selects only Hearth's main classes. Selecting by package would make ArchUnit scan every library first. */
+    static final class MainClasses implements LocationProvider {
         @Override
         public Set<Location> get(Class<?> test) {
             return Set.of(Location.of(
@@ -48,6 +48,7 @@ class ArchitectureTest {
                     "java.util.stream..",
                     "java.util.regex..",
                     "java.time..",
+                    "java.nio",
                     "java.nio.charset..",
                     "java.security..",
                     "java.text..",
@@ -59,12 +60,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule ENGINE_CORE_IS_PURE = classes()
             .that()
-            .resideInAnyPackage("dev.hearth.engine.plan..", "dev.hearth.engine.run..")
+            .resideInAnyPackage("dev.hearth.engine.plan..", "dev.hearth.engine.state..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.hearth.engine.plan..",
-                    "dev.hearth.engine.run..",
+                    "dev.hearth.engine.state..",
                     "dev.hearth.domain.problem..",
                     "java.lang..",
                     "java.util",
@@ -72,31 +73,32 @@ class ArchitectureTest {
                     "java.util.regex..",
                     "java.util.stream..",
                     "java.time..",
+                    "java.nio",
                     "java.nio.charset..",
                     "java.security..",
                     JSPECIFY)
             .because("the scheduler and the fold are replayed from journals and run on thousands of random graphs");
 
     @ArchTest
-    static final ArchRule EXEC_USES_THE_CORE = classes()
+    static final ArchRule EXECUTION_DEPENDS_ONLY_ON_ENGINE_CORE = classes()
             .that()
-            .resideInAPackage("dev.hearth.engine.exec..")
+            .resideInAPackage("dev.hearth.engine.execution..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("dev.hearth.engine..", "dev.hearth.domain.problem..", "java..", "org.slf4j..", JSPECIFY)
             .because("the engine knows steps, not Kubernetes");
 
     @ArchTest
-    static final ArchRule PORTS_SPEAK_DOMAIN = classes()
+    static final ArchRule PORTS_DEPEND_ONLY_ON_DOMAIN = classes()
             .that()
             .resideInAPackage("dev.hearth.port..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.hearth.port..", "dev.hearth.domain..", "java..", JSPECIFY)
+            .resideInAnyPackage("dev.hearth.port..", "dev.hearth.support..", "dev.hearth.domain..", "java..", JSPECIFY)
             .because("a port is in the field's terms, whatever library stands behind it");
 
     @ArchTest
-    static final ArchRule MANIFESTS = classes()
+    static final ArchRule MANIFEST_DEPENDENCIES = classes()
             .that()
             .resideInAPackage("dev.hearth.manifest..")
             .should()
@@ -105,6 +107,7 @@ class ArchitectureTest {
                     "dev.hearth.manifest..",
                     "dev.hearth.domain..",
                     "dev.hearth.port..",
+                    "dev.hearth.support..",
                     "dev.hearth.sealing..",
                     "io.fabric8.kubernetes.api..",
                     "io.fabric8.kubernetes.client.utils..",
@@ -114,25 +117,32 @@ class ArchitectureTest {
                     "objects are built from typed models and serialised, never pasted, and building them asks nobody anything");
 
     @ArchTest
-    static final ArchRule NODE = classes()
+    static final ArchRule NODE_DEPENDENCIES = classes()
             .that()
             .resideInAPackage("dev.hearth.node..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.hearth.node..", "dev.hearth.domain..", "dev.hearth.port..", "java..", JSPECIFY)
+            .resideInAnyPackage(
+                    "dev.hearth.node..",
+                    "dev.hearth.domain..",
+                    "dev.hearth.port..",
+                    "dev.hearth.support..",
+                    "java..",
+                    JSPECIFY)
             .because("what is said to a node is the same for the recipe, for preflight and for practice");
 
     @ArchTest
-    static final ArchRule RECIPE = classes()
+    static final ArchRule PROVISION_DEPENDENCIES = classes()
             .that()
-            .resideInAPackage("dev.hearth.recipe..")
+            .resideInAPackage("dev.hearth.provision..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.hearth.recipe..",
+                    "dev.hearth.provision..",
                     "dev.hearth.domain..",
                     "dev.hearth.engine.plan..",
                     "dev.hearth.port..",
+                    "dev.hearth.support..",
                     "dev.hearth.manifest..",
                     "dev.hearth.node..",
                     "dev.hearth.sealing..",
@@ -141,7 +151,7 @@ class ArchitectureTest {
             .because("a step is tested with fakes and runs in practice: it reaches the world through ports alone");
 
     @ArchTest
-    static final ArchRule SEALING = classes()
+    static final ArchRule SEALING_DEPENDENCIES = classes()
             .that()
             .resideInAPackage("dev.hearth.sealing..")
             .should()
@@ -165,15 +175,16 @@ class ArchitectureTest {
                     "what is sealed today must open in ten years: nothing but the platform's own cryptography stands in between");
 
     @ArchTest
-    static final ArchRule DIAGNOSIS = classes()
+    static final ArchRule PREFLIGHT_DEPENDENCIES = classes()
             .that()
-            .resideInAPackage("dev.hearth.diagnosis..")
+            .resideInAPackage("dev.hearth.preflight..")
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.hearth.diagnosis..",
+                    "dev.hearth.preflight..",
                     "dev.hearth.domain..",
                     "dev.hearth.port..",
+                    "dev.hearth.support..",
                     "dev.hearth.node..",
                     "java..",
                     "org.slf4j..",
@@ -181,34 +192,38 @@ class ArchitectureTest {
             .because("rules over evidence are tables");
 
     @ArchTest
-    static final ArchRule TEXT = classes()
+    static final ArchRule I18N_DEPENDENCIES = classes()
             .that()
-            .resideInAPackage("dev.hearth.text..")
+            .resideInAPackage("dev.hearth.i18n..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.hearth.text..", "dev.hearth.domain..", "java..", JSPECIFY)
+            .resideInAnyPackage("dev.hearth.i18n..", "dev.hearth.domain..", "java..", JSPECIFY)
             .because("the command line reads the same sentences as the window, without a toolkit");
 
     @ArchTest
-    static final ArchRule ADAPTERS_USE_NO_ROOM_ABOVE = noClasses()
+    static final ArchRule ADAPTERS_USE_NO_HIGHER_LAYER = noClasses()
             .that()
             .resideInAPackage("dev.hearth.adapter..")
             .should()
             .dependOnClassesThat(resideInAnyPackage("dev.hearth..")
                     .and(resideOutsideOfPackages(
-                            "dev.hearth.adapter..", "dev.hearth.domain..", "dev.hearth.port..", "dev.hearth.engine..")))
+                            "dev.hearth.adapter..",
+                            "dev.hearth.domain..",
+                            "dev.hearth.port..",
+                            "dev.hearth.support..",
+                            "dev.hearth.engine..")))
             .allowEmptyShould(true)
             .because("an adapter translates one library into one port");
 
     @ArchTest
-    static final ArchRule ADAPTERS_DO_NOT_KNOW_EACH_OTHER = slices().matching("dev.hearth.adapter.(*)..")
+    static final ArchRule ADAPTERS_ARE_INDEPENDENT = slices().matching("dev.hearth.adapter.(*)..")
             .should()
             .notDependOnEachOther()
             .allowEmptyShould(true)
             .because("each can be replaced alone");
 
     @ArchTest
-    static final ArchRule JSCH_IN_TWO_ROOMS = noClasses()
+    static final ArchRule JSCH_IS_CONFINED = noClasses()
             .that()
             .resideOutsideOfPackages("dev.hearth.adapter", "dev.hearth.adapter.ssh..", "dev.hearth.adapter.git..")
             .should()
@@ -217,7 +232,7 @@ class ArchitectureTest {
             .because("machines and Git over SSH, and the check of host keys that they share, know that jsch exists");
 
     @ArchTest
-    static final ArchRule JGIT_IN_ONE_ROOM = noClasses()
+    static final ArchRule JGIT_IS_CONFINED = noClasses()
             .that()
             .resideOutsideOfPackage("dev.hearth.adapter.git..")
             .should()
@@ -226,16 +241,16 @@ class ArchitectureTest {
             .because("only adapter.git knows that JGit exists");
 
     @ArchTest
-    static final ArchRule AGE_IN_ONE_ROOM = noClasses()
+    static final ArchRule AGE_IS_CONFINED = noClasses()
             .that()
-            .resideOutsideOfPackage("dev.hearth.adapter.kit..")
+            .resideOutsideOfPackage("dev.hearth.adapter.recoverykit..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.exceptionfactory..", "com.password4j..")
             .because("only adapter.kit knows how kits are encrypted");
 
     @ArchTest
-    static final ArchRule KEYRING_IN_ONE_ROOM = noClasses()
+    static final ArchRule KEYRING_IS_CONFINED = noClasses()
             .that()
             .resideOutsideOfPackage("dev.hearth.adapter.keychain..")
             .should()
@@ -244,16 +259,16 @@ class ArchitectureTest {
             .because("only adapter.keychain knows which keychain there is");
 
     @ArchTest
-    static final ArchRule FABRIC8_CLIENT_IN_ONE_ROOM = noClasses()
+    static final ArchRule FABRIC8_IS_CONFINED = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.hearth.adapter.kube..", "dev.hearth.manifest..")
+            .resideOutsideOfPackages("dev.hearth.adapter.kubernetes..", "dev.hearth.manifest..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.fabric8..")
             .because("only adapter.kube speaks to an API server");
 
     @ArchTest
-    static final ArchRule DNS_LIBRARIES_IN_ONE_ROOM = noClasses()
+    static final ArchRule DNS_LIBRARIES_ARE_CONFINED = noClasses()
             .that()
             .resideOutsideOfPackage("dev.hearth.adapter.dns..")
             .should()
@@ -262,43 +277,44 @@ class ArchitectureTest {
             .because("only adapter.dns speaks to providers and name servers");
 
     @ArchTest
-    static final ArchRule JACKSON_IN_FEW_ROOMS = noClasses()
+    static final ArchRule JACKSON_IS_CONFINED = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.hearth.adapter..", "dev.hearth.app..")
+            .resideOutsideOfPackages("dev.hearth.adapter..", "dev.hearth.bootstrap..")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.fasterxml..")
             .because("formats are an adapter's business");
 
     @ArchTest
-    static final ArchRule PRACTICE = noClasses()
+    static final ArchRule SIMULATOR_DEPENDENCIES = noClasses()
             .that()
-            .resideInAPackage("dev.hearth.practice..")
+            .resideInAPackage("dev.hearth.simulator..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("dev.hearth.adapter..", "dev.hearth.recipe..", "dev.hearth.app..", "dev.hearth.ui..")
+            .resideInAnyPackage(
+                    "dev.hearth.adapter..", "dev.hearth.provision..", "dev.hearth.bootstrap..", "dev.hearth.ui..")
             .because("practice plays the ports; the code above them is the real one");
 
     @ArchTest
-    static final ArchRule WINDOW = noClasses()
+    static final ArchRule UI_DEPENDENCIES = noClasses()
             .that()
             .resideInAPackage("dev.hearth.ui..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "dev.hearth.adapter..",
-                    "dev.hearth.recipe..",
-                    "dev.hearth.diagnosis..",
+                    "dev.hearth.provision..",
+                    "dev.hearth.preflight..",
                     "dev.hearth.node..",
                     "dev.hearth.manifest..",
                     "dev.hearth.sealing..",
-                    "dev.hearth.practice..",
-                    "dev.hearth.app..",
-                    "dev.hearth.engine.exec..")
+                    "dev.hearth.simulator..",
+                    "dev.hearth.bootstrap..",
+                    "dev.hearth.engine.execution..")
             .because("the window shows plans and events; what makes them is wired behind the Workbench");
 
     @ArchTest
-    static final ArchRule PAGES_DO_NOT_KNOW_EACH_OTHER = slices().matching("dev.hearth.ui.page.(*)..")
+    static final ArchRule PAGES_ARE_INDEPENDENT = slices().matching("dev.hearth.ui.page.(*)..")
             .should()
             .notDependOnEachOther()
             .allowEmptyShould(true)
@@ -316,7 +332,7 @@ class ArchitectureTest {
             .because("pages are tested as plain values, in milliseconds");
 
     @ArchTest
-    static final ArchRule ONE_DOOR_TO_THE_TOOLKIT_THREAD = noClasses()
+    static final ArchRule ONLY_ONE_CLASS_CALLS_PLATFORM = noClasses()
             .that()
             .doNotHaveFullyQualifiedName("dev.hearth.ui.fx.UiThread")
             .should()
@@ -331,7 +347,7 @@ class ArchitectureTest {
             .because("a room that needs its user is not a room");
 
     @ArchTest
-    static final ArchRule STEPS = classes()
+    static final ArchRule STEPS_ARE_STATELESS = classes()
             .that()
             .implement(Step.class)
             .should()
@@ -339,12 +355,12 @@ class ArchitectureTest {
             .andShould()
             .haveSimpleNameEndingWith("Step")
             .andShould()
-            .resideInAPackage("dev.hearth.recipe..")
+            .resideInAPackage("dev.hearth.provision..")
             .allowEmptyShould(true)
             .because("a step is asked again and again; what it remembers would be a lie the second time");
 
     @ArchTest
-    static final ArchRule NO_OLD_OR_INNER_APIS = noClasses()
+    static final ArchRule NO_LEGACY_OR_INTERNAL_APIS = noClasses()
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
@@ -356,24 +372,26 @@ class ArchitectureTest {
             .that()
             .areDeclaredInClassesThat()
             .areNotRecords()
-            .should(haveAtMost(7))
+            .should(haveAtMostParameters(7))
             .because("more than seven things is a missing name");
 
     @ArchTest
-    static final ArchRule NAMES = noClasses()
+    static final ArchRule NO_VAGUE_CLASS_SUFFIXES = noClasses()
             .should()
-            .haveNameMatching(".*((?<!\\.Cert)Manager|Helper|Util|Utils|Impl)$")
+            .haveNameMatching(".*((?<!Cert|Key|Trust)Manager|Helper|Util|Utils|Impl)$")
             .because("such a name says nothing about what the class is for; cert-manager is called so");
 
-    private static ArchCondition<JavaConstructor> haveAtMost(int count) {
+    private static ArchCondition<JavaConstructor> haveAtMostParameters(int count) {
         return new ArchCondition<>("have at most " + count + " parameters") {
             @Override
             public void check(JavaConstructor constructor, ConditionEvents events) {
                 JavaClass owner = constructor.getOwner();
-                int found = constructor.getRawParameterTypes().size();
+                int parameterCount = constructor.getRawParameterTypes().size();
                 boolean generated = owner.isEnum() || owner.isAnonymousClass();
                 events.add(new SimpleConditionEvent(
-                        constructor, generated || found <= count, constructor.getFullName() + " has " + found));
+                        constructor,
+                        generated || parameterCount <= count,
+                        constructor.getFullName() + " has " + parameterCount));
             }
         };
     }

@@ -16,36 +16,36 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Comments say "docs/facts.md, COMPONENT: FACT"; that page has it. */
+/** Checks that every fact cited in a comment as "docs/facts.md, COMPONENT: FACT" exists on that page. */
 class CitedFactsTest {
-    private static final Pattern CITED = Pattern.compile("docs/facts\\.md, ([\\w -]+(?:: [\\w -]+)?)");
+    private static final Pattern CITATION = Pattern.compile("docs/facts\\.md, ([\\w -]+(?:: [\\w -]+)?)");
 
     @Test
-    void everyFactThatACommentCitesIsThere() throws IOException {
-        Set<String> there = new TreeSet<>();
+    void everyCitedFactIsDocumented() throws IOException {
+        Set<String> documented = new TreeSet<>();
         String heading = "";
         for (String line : Files.readAllLines(Path.of("docs/facts.md"))) {
             if (line.startsWith("## ")) {
                 heading = line.substring(3);
-                there.add(heading);
+                documented.add(heading);
             } else if (line.startsWith("| **")) {
-                there.add(heading + ": " + line.substring(4, line.indexOf("**", 4)));
+                documented.add(heading + ": " + line.substring(4, line.indexOf("**", 4)));
             }
         }
         Set<String> cited;
         try (Stream<Path> sources = Files.walk(Path.of("src/main/java"))) {
             cited = sources.filter(Files::isRegularFile)
-                    .map(CitedFactsTest::text)
-                    .flatMap(text -> CITED.matcher(text).results())
-                    .map((MatchResult found) -> found.group(1))
+                    .map(CitedFactsTest::readFile)
+                    .flatMap(text -> CITATION.matcher(text).results())
+                    .map((MatchResult match) -> match.group(1))
                     .collect(Collectors.toCollection(TreeSet::new));
         }
         assertTrue(cited.size() > 10, cited::toString);
-        cited.removeAll(there);
+        cited.removeAll(documented);
         assertEquals(Set.of(), cited);
     }
 
-    private static String text(Path file) {
+    private static String readFile(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {

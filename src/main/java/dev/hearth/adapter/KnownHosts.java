@@ -4,8 +4,8 @@ package dev.hearth.adapter;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.port.AtomicFile;
-import dev.hearth.port.PublicKey;
+import dev.hearth.domain.ssh.SshPublicKey;
+import dev.hearth.support.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,9 +19,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Hearth's own known_hosts, in OpenSSH's format (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT") with plain names. It is read
- * afresh each time, so that what another Hearth or an editor did counts; lines that are not ours to change stay as they
- * are.
+ * Hearth's own known_hosts file, in OpenSSH's format (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT") with unhashed names.
+ *
+ * <p>The file is read on every call, so changes by another Hearth process or an editor take effect. Unrelated lines are
+ * preserved.
  */
 public final class KnownHosts {
     private final Path file;
@@ -30,17 +31,17 @@ public final class KnownHosts {
         this.file = file;
     }
 
-    /** {@code host}, or {@code [host]:port} for another port than 22; in lower case, as OpenSSH does. */
-    public static String name(String host, int port) {
+    /** Returns {@code host}, or {@code [host]:port} for a port other than 22, in lower case as OpenSSH does. */
+    public static String hostEntryName(String host, int port) {
         String lower = host.toLowerCase(Locale.ROOT);
         return port == 22 ? lower : "[" + lower + "]:" + port;
     }
 
-    /** The keys pinned for this name; none of those marked {@code @revoked} or {@code @cert-authority}. */
-    public synchronized List<PublicKey> pinned(String name) throws ProblemException {
-        List<PublicKey> keys = new ArrayList<>();
-        for (String line : lines()) {
-            Entry entry = Entry.of(line);
+    /** Returns the keys pinned for the name, excluding those marked {@code @revoked} or {@code @cert-authority}. */
+    public synchronized List<SshPublicKey> pinnedKeys(String name) throws ProblemException {
+        List<SshPublicKey> keys = new ArrayList<>();
+        for (String line : readLines()) {
+            Entry entry = Entry.parse(line);
             if (entry.names().contains(name)) {
                 keys.add(entry.key());
             }
@@ -48,41 +49,41 @@ public final class KnownHosts {
         return keys;
     }
 
-    /** The same as they stand in the file, a line each. */
-    public List<String> lines(String name) throws ProblemException {
-        return pinned(name).stream().map(key -> line(name, key)).toList();
+    /** Returns the keys pinned for the name as known_hosts lines. */
+    public List<String> pinnedLines(String name) throws ProblemException {
+        return pinnedKeys(name).stream().map(key -> formatLine(name, key)).toList();
     }
 
-    private static String line(String names, PublicKey key) {
+    private static String formatLine(String names, SshPublicKey key) {
         return names + " " + key.type() + " " + key.base64();
     }
 
-    /** This key and no other for this name. */
-    public synchronized void pin(String name, PublicKey key) throws ProblemException {
-        List<String> kept = new ArrayList<>();
-        for (String line : lines()) {
-            Entry entry = Entry.of(line);
+    /** Pins the key for the name, replacing all keys pinned for it before. */
+    public synchronized void pin(String name, SshPublicKey key) throws ProblemException {
+        List<String> newLines = new ArrayList<>();
+        for (String line : readLines()) {
+            Entry entry = Entry.parse(line);
             if (!entry.names().contains(name)) {
-                kept.add(line);
+                newLines.add(line);
             } else if (entry.names().size() > 1) {
-                kept.add(entry.without(name));
+                newLines.add(entry.without(name));
             }
         }
-        kept.add(line(name, key));
+        newLines.add(formatLine(name, key));
         try {
-            replace(kept);
+            replace(newLines);
         } catch (IOException e) {
-            throw unusable(e);
+            throw storageError(e);
         }
     }
 
-    private List<String> lines() throws ProblemException {
+    private List<String> readLines() throws ProblemException {
         try {
             return Files.readAllLines(file);
         } catch (NoSuchFileException e) {
             return List.of();
         } catch (IOException e) {
-            throw unusable(e);
+            throw storageError(e);
         }
     }
 
@@ -95,27 +96,27 @@ public final class KnownHosts {
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-    private ProblemException unusable(IOException e) {
+    private ProblemException storageError(IOException e) {
         return new ProblemException(
                 Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
-                        .detail(e.toString()),
+                        .withDetail(e.toString()),
                 e);
     }
 
-    /** A line: names, and the key behind them. A comment or a marked line has no names. */
-    private record Entry(List<String> names, PublicKey key) {
-        private static final Entry NONE = new Entry(List.of(), new PublicKey("", ""));
+    /** One line of the file. A comment or a line with a marker has no names. */
+    private record Entry(List<String> names, SshPublicKey key) {
+        private static final Entry NONE = new Entry(List.of(), new SshPublicKey("", ""));
 
-        static Entry of(String line) {
-            String[] words = line.strip().split("\\s+", 4);
-            if (words.length < 3 || line.startsWith("#") || line.startsWith("@")) {
+        static Entry parse(String line) {
+            String[] fields = line.strip().split("\\s+", 4);
+            if (fields.length < 3 || line.startsWith("#") || line.startsWith("@")) {
                 return NONE;
             }
-            return new Entry(Arrays.asList(words[0].split(",", -1)), new PublicKey(words[1], words[2]));
+            return new Entry(Arrays.asList(fields[0].split(",", -1)), new SshPublicKey(fields[1], fields[2]));
         }
 
         String without(String name) {
-            return line(
+            return formatLine(
                     String.join(
                             ",",
                             names.stream().filter(other -> !other.equals(name)).toList()),

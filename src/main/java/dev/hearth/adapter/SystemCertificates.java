@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** The authorities that the system keeps for all of its programs. */
+/** Loads the CA certificates from the operating system's trust store. */
 final class SystemCertificates {
     /**
-     * Java's names for those of macOS, the user's and the system's, and of Windows; then the files of Debian and Arch,
-     * Fedora, openSUSE, Alpine.
+     * The JDK's key store types for macOS (user and system) and Windows, followed by the bundle files of Debian and
+     * Arch, Fedora, openSUSE and Alpine.
      */
-    static final List<String> PLACES = List.of(
+    static final List<String> LOCATIONS = List.of(
             "KeychainStore",
             "KeychainStore-ROOT",
             "Windows-ROOT",
@@ -33,45 +33,51 @@ final class SystemCertificates {
 
     private SystemCertificates() {}
 
-    /** @param places stores by Java's names, and files, of which the first that is there has all */
-    static List<X509Certificate> all(List<String> places) {
-        List<X509Certificate> all = new ArrayList<>();
-        for (String place : places) {
+    /**
+     * Loads the certificates.
+     *
+     * @param locations key store types and bundle files; only the first file that exists is read, because it contains
+     *     all certificates
+     */
+    static List<X509Certificate> load(List<String> locations) {
+        List<X509Certificate> certificates = new ArrayList<>();
+        for (String location : locations) {
             try {
-                // Not so on Windows, where anybody could make such a file.
-                if (place.startsWith(File.separator)) {
-                    all.addAll(read(Files.readString(Path.of(place), StandardCharsets.ISO_8859_1)));
+                // Never true on Windows, where any user could create a file at these paths.
+                if (location.startsWith(File.separator)) {
+                    certificates.addAll(parsePem(Files.readString(Path.of(location), StandardCharsets.ISO_8859_1)));
                     break;
                 }
-                KeyStore store = KeyStore.getInstance(place);
+                KeyStore store = KeyStore.getInstance(location);
                 store.load(null, null);
                 for (String alias : Collections.list(store.aliases())) {
                     if (store.isCertificateEntry(alias)) {
-                        all.add((X509Certificate) store.getCertificate(alias));
+                        certificates.add((X509Certificate) store.getCertificate(alias));
                     }
                 }
             } catch (GeneralSecurityException | IOException e) {
-                // that is another system's
+                // This location belongs to another operating system.
             }
         }
-        return all;
+        return certificates;
     }
 
     /**
-     * @param pem certificates one after the other, and whatever stands in between; those of a kind that Java does not
-     *     know are left out
+     * Parses a PEM bundle, skipping certificates that the JDK does not support.
+     *
+     * @param pem concatenated certificates, with any text in between
      */
-    static List<X509Certificate> read(String pem) {
-        List<X509Certificate> read = new ArrayList<>();
-        ByteArrayInputStream rest = new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
-        while (rest.available() > 0) {
+    static List<X509Certificate> parsePem(String pem) {
+        List<X509Certificate> certificates = new ArrayList<>();
+        ByteArrayInputStream input = new ByteArrayInputStream(pem.getBytes(StandardCharsets.ISO_8859_1));
+        while (input.available() > 0) {
             try {
-                read.add((X509Certificate)
-                        CertificateFactory.getInstance("X.509").generateCertificate(rest));
+                certificates.add((X509Certificate)
+                        CertificateFactory.getInstance("X.509").generateCertificate(input));
             } catch (CertificateException e) {
-                // the next one may be whole
+                // Skip it. The next certificate may be valid.
             }
         }
-        return read;
+        return certificates;
     }
 }

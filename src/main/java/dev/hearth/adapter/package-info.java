@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What several rooms share: the host keys that a person has pinned, which machines and Git over SSH are judged by
- * alike, the authorities that TLS goes by, and the one limit around a call. Knows jsch, as those two rooms do, and none
- * of them. Tested with files in a folder, and by the rooms' tests over the real protocols.
+ * Code shared by several adapters: the pinned host keys used for both nodes and Git over SSH, the TLS trust managers,
+ * and the overall timeout for a call.
+ *
+ * <p>It depends on JSch, as the SSH and Git adapters do, but on no adapter. It is tested with temporary files and
+ * through the adapters' protocol tests.
  */
 @NullMarked
 package dev.hearth.adapter;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.manifest;
 
-import dev.hearth.domain.net.Ipv4;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.release.Releases;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The DaemonSet. Each environment variable is one of kube-vip's (its pkg/kubevip/config_envvar.go) unless a comment
- * says otherwise.
+ * Builds the kube-vip DaemonSet. The environment variables are kube-vip's own (its pkg/kubevip/config_envvar.go) unless
+ * noted otherwise.
  */
 final class KubeVipDaemonSet {
     private static final String NAME_LABEL = "app.kubernetes.io/name";
@@ -29,25 +29,25 @@ final class KubeVipDaemonSet {
             Ipv4 vip, @Nullable String networkInterface, Releases.KubeVip release, KubeVipSettings settings) {
         return new DaemonSetBuilder()
                 .withNewMetadata()
-                .withName(KubeVip.DAEMON_SET)
-                .withNamespace(KubeVip.NAMESPACE)
-                .addToLabels(NAME_LABEL, KubeVip.DAEMON_SET)
+                .withName(KubeVipManifests.DAEMON_SET)
+                .withNamespace(KubeVipManifests.NAMESPACE)
+                .addToLabels(NAME_LABEL, KubeVipManifests.DAEMON_SET)
                 .addToLabels(VERSION_LABEL, release.version())
                 .endMetadata()
                 .withNewSpec()
                 .withNewSelector()
-                .addToMatchLabels(NAME_LABEL, KubeVip.DAEMON_SET)
+                .addToMatchLabels(NAME_LABEL, KubeVipManifests.DAEMON_SET)
                 .endSelector()
                 .withNewTemplate()
                 .withNewMetadata()
-                .addToLabels(NAME_LABEL, KubeVip.DAEMON_SET)
+                .addToLabels(NAME_LABEL, KubeVipManifests.DAEMON_SET)
                 .addToLabels(VERSION_LABEL, release.version())
                 .endMetadata()
                 .withNewSpec()
-                .withAffinity(onServers())
+                .withAffinity(controlPlaneAffinity())
                 .withContainers(container(environment(vip, networkInterface, settings), release.image()))
                 .withHostNetwork(true)
-                .withServiceAccountName(KubeVipAccess.ACCOUNT)
+                .withServiceAccountName(KubeVipRbac.ACCOUNT)
                 .addNewToleration()
                 .withEffect("NoSchedule")
                 .withOperator("Exists")
@@ -79,9 +79,9 @@ final class KubeVipDaemonSet {
     }
 
     private static List<EnvVar> environment(Ipv4 vip, @Nullable String networkInterface, KubeVipSettings settings) {
-        List<EnvVar> all = new ArrayList<>(List.of(
-                // Kubernetes' own names (client-go's InClusterConfig): this server's API instead of the Service
-                // address, docs/adr/0014
+        List<EnvVar> variables = new ArrayList<>(List.of(
+                // Standard Kubernetes variables (client-go's InClusterConfig). They point kube-vip at this server's API
+                // instead of the Service IP.
                 env("KUBERNETES_SERVICE_HOST", "127.0.0.1"),
                 env("KUBERNETES_SERVICE_PORT", "6443"),
                 env("vip_arp", "true"),
@@ -96,29 +96,29 @@ final class KubeVipDaemonSet {
                         .endValueFrom()
                         .build()));
         if (networkInterface != null) {
-            all.add(env("vip_interface", networkInterface));
+            variables.add(env("vip_interface", networkInterface));
         }
-        all.addAll(List.of(
+        variables.addAll(List.of(
                 env("address", vip.toString()),
                 env("vip_subnet", "32"),
                 env("cp_enable", "true"),
-                env("cp_namespace", KubeVip.NAMESPACE),
+                env("cp_namespace", KubeVipManifests.NAMESPACE),
                 env("svc_enable", "false"),
                 env("vip_leaderelection", "true"),
-                env("vip_leasename", KubeVip.LEASE),
+                env("vip_leasename", KubeVipManifests.LEASE),
                 env("vip_leaseduration", String.valueOf(settings.leaseSeconds())),
                 env("vip_renewdeadline", String.valueOf(settings.renewSeconds())),
                 env("vip_retryperiod", String.valueOf(settings.retrySeconds())),
                 env("prometheus_server", ":2112")));
-        return all;
+        return variables;
     }
 
     private static EnvVar env(String name, String value) {
         return new EnvVarBuilder().withName(name).withValue(value).build();
     }
 
-    /** k3s no longer sets the label node-role.kubernetes.io/master (k3s PR 12395). */
-    private static Affinity onServers() {
+    /** Selects by the control-plane label, because k3s does not set node-role.kubernetes.io/master (k3s PR 12395). */
+    private static Affinity controlPlaneAffinity() {
         return new AffinityBuilder()
                 .withNewNodeAffinity()
                 .withNewRequiredDuringSchedulingIgnoredDuringExecution()

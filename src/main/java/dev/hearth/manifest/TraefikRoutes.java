@@ -1,47 +1,51 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.manifest;
 
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.CertificateSource;
-import dev.hearth.port.Manifest;
-import dev.hearth.port.ObjectRef;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The way from the entry point to a service: security headers, then private addresses only, then the service. A
- * middleware is used in its own namespace alone, so each namespace with a route has its own copies.
+ * Builds routes that add security headers, allow only private IPs and then forward to a service. A middleware can be
+ * used only within its namespace, so each namespace with a route has its own copies.
  */
 public final class TraefikRoutes {
-    /** The chain of both middlewares. */
+    /** The name of the chain of both middlewares. */
     public static final String CHAIN = "private";
 
     static final String API = "traefik.io/v1alpha1";
 
-    /** RFC 1918 and the shared space of RFC 6598, where overlay networks such as Tailscale's live. */
-    private static final List<String> PRIVATE =
+    /** The RFC 1918 ranges, and the shared address space of RFC 6598, which overlay networks such as Tailscale use. */
+    private static final List<String> PRIVATE_RANGES =
             List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10");
-    /** Half a year, in seconds; no preload: that cannot be taken back. */
+    /** Half a year in seconds. HSTS preload is not used because it cannot be undone. */
     private static final int HSTS_SECONDS = 15_552_000;
 
     private TraefikRoutes() {}
 
-    public static List<Manifest> middlewares(String namespace, CertificateSource certificates) {
-        Map<String, Object> headers = Custom.map(
+    public static List<KubernetesManifest> middlewares(String namespace, CertificateSource certificates) {
+        Map<String, Object> headers = CustomResources.orderedMap(
                 "contentTypeNosniff", true, "frameDeny", true, "referrerPolicy", "strict-origin-when-cross-origin");
         if (certificates instanceof CertificateSource.Acme) {
-            // with a CA that a browser may not know, HSTS would take the way to go on away
+            // HSTS is set only for ACME. With a CA that a browser may not trust, it would prevent the user from
+            // bypassing the warning.
             headers.put("stsSeconds", HSTS_SECONDS);
         }
         return List.of(
-                middleware(namespace, "security-headers", Custom.map("headers", headers)),
+                middleware(namespace, "security-headers", CustomResources.orderedMap("headers", headers)),
                 middleware(
-                        namespace, "private-addresses", Custom.map("ipAllowList", Custom.map("sourceRange", PRIVATE))),
+                        namespace,
+                        "private-addresses",
+                        CustomResources.orderedMap(
+                                "ipAllowList", CustomResources.orderedMap("sourceRange", PRIVATE_RANGES))),
                 middleware(
                         namespace,
                         CHAIN,
-                        Custom.map(
+                        CustomResources.orderedMap(
                                 "chain",
-                                Custom.map(
+                                CustomResources.orderedMap(
                                         "middlewares",
                                         List.of(
                                                 Map.of("name", "security-headers"),
@@ -49,23 +53,28 @@ public final class TraefikRoutes {
     }
 
     /**
-     * A route by host name on the TLS entry point, behind the chain.
+     * Returns a route by host name on the TLS entry point, behind the middleware chain.
      *
-     * @param services as in an IngressRoute's {@code services}
+     * @param services the value of the IngressRoute's {@code services} field
      */
-    public static Manifest route(String namespace, String name, String host, List<Map<String, Object>> services) {
-        return Custom.resource(
+    public static KubernetesManifest route(
+            String namespace, String name, String host, List<Map<String, Object>> services) {
+        return CustomResources.create(
                 new ObjectRef(API, "IngressRoute", namespace, name),
-                Custom.map(
+                CustomResources.orderedMap(
                         "entryPoints", List.of("websecure"),
                         "routes", List.of(rule("Host(`" + host + "`)", null, services)),
                         "tls", Map.of()));
     }
 
-    /** @param priority null: by the length of the rule */
+    /**
+     * Returns a routing rule.
+     *
+     * @param priority null to let Traefik derive it from the length of the rule
+     */
     static Map<String, Object> rule(
             String match, @org.jspecify.annotations.Nullable Integer priority, List<Map<String, Object>> services) {
-        Map<String, Object> rule = Custom.map("kind", "Rule", "match", match);
+        Map<String, Object> rule = CustomResources.orderedMap("kind", "Rule", "match", match);
         if (priority != null) {
             rule.put("priority", priority);
         }
@@ -74,15 +83,15 @@ public final class TraefikRoutes {
         return rule;
     }
 
-    static Manifest dashboard(String host) {
+    static KubernetesManifest dashboard(String host) {
         return route(
-                Traefik.NAMESPACE,
+                TraefikManifests.NAMESPACE,
                 "dashboard",
                 host,
-                List.of(Custom.map("kind", "TraefikService", "name", "api@internal")));
+                List.of(CustomResources.orderedMap("kind", "TraefikService", "name", "api@internal")));
     }
 
-    private static Manifest middleware(String namespace, String name, Map<String, Object> spec) {
-        return Custom.resource(new ObjectRef(API, "Middleware", namespace, name), spec);
+    private static KubernetesManifest middleware(String namespace, String name, Map<String, Object> spec) {
+        return CustomResources.create(new ObjectRef(API, "Middleware", namespace, name), spec);
     }
 }

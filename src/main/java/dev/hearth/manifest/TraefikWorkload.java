@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.manifest;
 
-import dev.hearth.domain.net.Ipv4;
-import dev.hearth.port.Manifest;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.network.Ipv4;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
@@ -17,34 +17,34 @@ import io.fabric8.kubernetes.api.model.networking.v1.IngressClassBuilder;
 import java.util.List;
 import java.util.Map;
 
-/** What runs, and the address at which the LAN reaches it. */
+/** Builds Traefik's Deployment and the LoadBalancer Service through which the LAN reaches it. */
 final class TraefikWorkload {
     private static final Map<String, String> SELECTOR = Map.of("app.kubernetes.io/name", "traefik");
-    private static final int WEB = 8000;
-    private static final int WEBSECURE = 8443;
-    private static final int ADMIN = 8080;
-    /** The user of upstream's image of other components too; it may not write anywhere. */
-    private static final long NOBODY = 65_532L;
+    private static final int WEB_PORT = 8000;
+    private static final int WEBSECURE_PORT = 8443;
+    private static final int ADMIN_PORT = 8080;
+    /** The non-root user that other components' upstream images also use. It has no write access. */
+    private static final long NONROOT_UID = 65_532L;
 
     private TraefikWorkload() {}
 
-    static List<Manifest> manifests(Ipv4 address, int replicas, String image, String version) {
+    static List<KubernetesManifest> manifests(Ipv4 address, int replicas, String image, String version) {
         return List.of(
-                Yaml.manifest(new ServiceAccountBuilder()
-                        .withMetadata(metadata(Traefik.ACCOUNT).build())
+                KubernetesYaml.toManifest(new ServiceAccountBuilder()
+                        .withMetadata(metadata(TraefikManifests.ACCOUNT).build())
                         .build()),
-                Yaml.manifest(new IngressClassBuilder()
+                KubernetesYaml.toManifest(new IngressClassBuilder()
                         .withNewMetadata()
                         .withName("traefik")
-                        .addToLabels(Custom.MANAGED_BY, Custom.HEARTH)
+                        .addToLabels(CustomResources.MANAGED_BY, CustomResources.HEARTH)
                         .addToAnnotations("ingressclass.kubernetes.io/is-default-class", "true")
                         .endMetadata()
                         .withNewSpec()
                         .withController("traefik.io/ingress-controller")
                         .endSpec()
                         .build()),
-                Yaml.manifest(deployment(replicas, image, version)),
-                Yaml.manifest(service(address)));
+                KubernetesYaml.toManifest(deployment(replicas, image, version)),
+                KubernetesYaml.toManifest(service(address)));
     }
 
     private static Deployment deployment(int replicas, String image, String version) {
@@ -57,7 +57,7 @@ final class TraefikWorkload {
                 .withNewSelector()
                 .withMatchLabels(SELECTOR)
                 .endSelector()
-                // the old one serves until the new one is ready
+                // The old pod keeps serving until the new one is ready.
                 .withNewStrategy()
                 .withType("RollingUpdate")
                 .withNewRollingUpdate()
@@ -70,7 +70,7 @@ final class TraefikWorkload {
                 .addToLabels(SELECTOR)
                 .endMetadata()
                 .withNewSpec()
-                .withServiceAccountName(Traefik.ACCOUNT)
+                .withServiceAccountName(TraefikManifests.ACCOUNT)
                 .addNewTopologySpreadConstraint()
                 .withMaxSkew(1)
                 .withTopologyKey("kubernetes.io/hostname")
@@ -81,8 +81,8 @@ final class TraefikWorkload {
                 .endTopologySpreadConstraint()
                 .withNewSecurityContext()
                 .withRunAsNonRoot(true)
-                .withRunAsUser(NOBODY)
-                .withRunAsGroup(NOBODY)
+                .withRunAsUser(NONROOT_UID)
+                .withRunAsGroup(NONROOT_UID)
                 .withNewSeccompProfile()
                 .withType("RuntimeDefault")
                 .endSeccompProfile()
@@ -100,19 +100,20 @@ final class TraefikWorkload {
                 .withImage(image)
                 .withImagePullPolicy("IfNotPresent")
                 .withArgs(
-                        "--entrypoints.web.address=:" + WEB,
-                        // 443 and not websecure: the browser knows the Service's port, not the container's
+                        "--entrypoints.web.address=:" + WEB_PORT,
+                        // Redirect to 443 rather than websecure, because the browser needs the Service's port, not the
+                        // container's.
                         "--entrypoints.web.http.redirections.entrypoint.to=:443",
                         "--entrypoints.web.http.redirections.entrypoint.scheme=https",
                         "--entrypoints.web.http.redirections.entrypoint.permanent=true",
-                        "--entrypoints.websecure.address=:" + WEBSECURE,
+                        "--entrypoints.websecure.address=:" + WEBSECURE_PORT,
                         "--entrypoints.websecure.http.tls=true",
-                        "--entrypoints.traefik.address=:" + ADMIN,
+                        "--entrypoints.traefik.address=:" + ADMIN_PORT,
                         "--api.dashboard=true",
                         "--ping=true",
                         "--providers.kubernetescrd=true",
                         "--providers.kubernetesingress=true",
-                        "--providers.kubernetesingress.ingressendpoint.publishedservice=" + Traefik.NAMESPACE
+                        "--providers.kubernetesingress.ingressendpoint.publishedservice=" + TraefikManifests.NAMESPACE
                                 + "/traefik",
                         "--log.level=INFO",
                         "--accesslog=true",
@@ -120,15 +121,15 @@ final class TraefikWorkload {
                         "--global.sendanonymoususage=false")
                 .addNewPort()
                 .withName("web")
-                .withContainerPort(WEB)
+                .withContainerPort(WEB_PORT)
                 .endPort()
                 .addNewPort()
                 .withName("websecure")
-                .withContainerPort(WEBSECURE)
+                .withContainerPort(WEBSECURE_PORT)
                 .endPort()
                 .addNewPort()
                 .withName("admin")
-                .withContainerPort(ADMIN)
+                .withContainerPort(ADMIN_PORT)
                 .endPort()
                 .withNewReadinessProbe()
                 .withNewHttpGet()
@@ -161,11 +162,11 @@ final class TraefikWorkload {
                 .build();
     }
 
-    /** With the policy Local the client's address is seen, which the allow list of private addresses needs. */
+    /** The Local traffic policy preserves the client IP, which the allow list of private IPs requires. */
     private static Service service(Ipv4 address) {
         return new ServiceBuilder()
                 .withMetadata(metadata("traefik")
-                        .addToAnnotations(MetalLb.ADDRESS_ANNOTATION, address.toString())
+                        .addToAnnotations(MetalLbManifests.ADDRESS_ANNOTATION, address.toString())
                         .build())
                 .withNewSpec()
                 .withType("LoadBalancer")
@@ -188,9 +189,9 @@ final class TraefikWorkload {
     private static ObjectMetaBuilder metadata(String name) {
         ObjectMeta metadata = new ObjectMetaBuilder()
                 .withName(name)
-                .withNamespace(Traefik.NAMESPACE)
+                .withNamespace(TraefikManifests.NAMESPACE)
                 .addToLabels(SELECTOR)
-                .addToLabels(Custom.MANAGED_BY, Custom.HEARTH)
+                .addToLabels(CustomResources.MANAGED_BY, CustomResources.HEARTH)
                 .build();
         return new ObjectMetaBuilder(metadata);
     }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Every Kubernetes object that Hearth makes, once: the bootstrap and the Git repository use the same ones. Pure. */
+/**
+ * The single definition of every Kubernetes object that Hearth creates. The bootstrap and the Git repository use the
+ * same manifests. No I/O.
+ */
 @NullMarked
 package dev.hearth.manifest;
 

@@ -11,19 +11,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * {@code /etc/rancher/k3s/config.yaml} as Hearth writes it: keys are k3s's flags without {@code --} (k3s documentation,
- * "Configuration file"). Only this writes the file, in YAML that is also easy to read back: one key a line, values in
- * JSON's quotes, which YAML 1.2 shares.
+ * The file {@code /etc/rancher/k3s/config.yaml} as Hearth writes it. Keys are k3s flags without the leading {@code --}
+ * (k3s documentation, "Configuration file"). Only this class writes the file, in a subset of YAML that is easy to
+ * parse: one key per line and values in JSON quoting, which is valid YAML 1.2.
  *
- * @param cluster the cluster that the file belongs to; stands in its first line
- * @param values by key, texts without quotes
- * @param lists by key
+ * @param cluster the name of the owning cluster, recorded in the first line
+ * @param values the scalar values by key, unquoted
+ * @param lists the list values by key
  */
 public record K3sConfig(String cluster, SortedMap<String, String> values, SortedMap<String, List<String>> lists) {
     private static final String COMMENT =
-            "# Hearth writes this file anew. Settings of your own belong in a file beside it: " + K3sPaths.OWN_CONFIGS
-                    + "/90-own.yaml";
-    private static final Pattern MARK = Pattern.compile("# hearth-cluster: ([a-z0-9-]+)");
+            "# Hearth writes this file anew. Settings of your own belong in a file beside it: "
+                    + K3sPaths.CONFIG_DROP_IN_DIR + "/90-own.yaml";
+    private static final Pattern CLUSTER_MARKER = Pattern.compile("# hearth-cluster: ([a-z0-9-]+)");
     private static final Pattern VALUE = Pattern.compile("([a-z0-9-]+): \"((?:[^\"\\\\]|\\\\[\"\\\\])*)\"");
     private static final Pattern LIST = Pattern.compile("([a-z0-9-]+): \\[(.*)]");
     private static final Pattern ITEM = Pattern.compile("\"((?:[^\"\\\\]|\\\\[\"\\\\])*)\"(?:, )?");
@@ -38,18 +38,18 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
     }
 
     public K3sConfig with(String key, String value) {
-        TreeMap<String, String> more = new TreeMap<>(values);
-        more.put(key, value);
-        return new K3sConfig(cluster, more, lists);
+        TreeMap<String, String> copy = new TreeMap<>(values);
+        copy.put(key, value);
+        return new K3sConfig(cluster, copy, lists);
     }
 
     public K3sConfig with(String key, List<String> items) {
-        TreeMap<String, List<String>> more = new TreeMap<>(lists);
-        more.put(key, List.copyOf(items));
-        return new K3sConfig(cluster, values, more);
+        TreeMap<String, List<String>> copy = new TreeMap<>(lists);
+        copy.put(key, List.copyOf(items));
+        return new K3sConfig(cluster, values, copy);
     }
 
-    /** The file. A secret, because a joiner's has the token. */
+    /** Returns the file content. It is a secret because a joining node's file contains the token. */
     public Secret render() {
         StringBuilder text = new StringBuilder("# hearth-cluster: ")
                 .append(cluster)
@@ -66,16 +66,16 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
     }
 
     /**
-     * Reads what {@link #render} wrote, with whatever comments; empty for anything else, as a file that was edited by
-     * hand.
+     * Parses the output of {@link #render}, ignoring comments. Returns empty for any other format, such as a manually
+     * edited file.
      */
     public static Optional<K3sConfig> parse(String text) {
         List<String> lines = text.lines().toList();
-        Matcher mark = MARK.matcher(lines.isEmpty() ? "" : lines.getFirst());
-        if (!mark.matches()) {
+        Matcher marker = CLUSTER_MARKER.matcher(lines.isEmpty() ? "" : lines.getFirst());
+        if (!marker.matches()) {
             return Optional.empty();
         }
-        K3sConfig config = of(mark.group(1));
+        K3sConfig config = of(marker.group(1));
         for (String line : lines.subList(1, lines.size()).stream()
                 .filter(line -> !line.startsWith("#"))
                 .toList()) {
@@ -84,7 +84,7 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
             if (value.matches()) {
                 config = config.with(value.group(1), unquote(value.group(2)));
             } else if (list.matches()) {
-                config = config.with(list.group(1), items(list.group(2)));
+                config = config.with(list.group(1), parseItems(list.group(2)));
             } else {
                 return Optional.empty();
             }
@@ -93,24 +93,24 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
     }
 
     /**
-     * The keys whose values are not as {@code wanted} has them. More SANs than wanted are fine: a server that joined
-     * later adds its own to the certificate that all share, so adding a node changes no file on the others.
+     * Returns the keys whose values differ from the desired ones. Extra SANs are allowed: a server that joins later
+     * adds its own to the shared certificate, so adding a node changes no file on the others.
      */
-    public List<String> differences(K3sConfig wanted) {
+    public List<String> differences(K3sConfig desired) {
         List<String> keys = new ArrayList<>();
-        if (!cluster.equals(wanted.cluster)) {
+        if (!cluster.equals(desired.cluster)) {
             keys.add("hearth-cluster");
         }
-        TreeMap<String, Object> mine = new TreeMap<>(values);
-        mine.putAll(lists);
-        TreeMap<String, Object> theirs = new TreeMap<>(wanted.values);
-        theirs.putAll(wanted.lists);
-        TreeMap<String, Object> all = new TreeMap<>(mine);
-        all.putAll(theirs);
-        for (String key : all.keySet()) {
+        TreeMap<String, Object> actualEntries = new TreeMap<>(values);
+        actualEntries.putAll(lists);
+        TreeMap<String, Object> desiredEntries = new TreeMap<>(desired.values);
+        desiredEntries.putAll(desired.lists);
+        TreeMap<String, Object> allEntries = new TreeMap<>(actualEntries);
+        allEntries.putAll(desiredEntries);
+        for (String key : allEntries.keySet()) {
             boolean same = key.equals("tls-san")
-                    ? lists.getOrDefault(key, List.of()).containsAll(wanted.lists.getOrDefault(key, List.of()))
-                    : java.util.Objects.equals(mine.get(key), theirs.get(key));
+                    ? lists.getOrDefault(key, List.of()).containsAll(desired.lists.getOrDefault(key, List.of()))
+                    : java.util.Objects.equals(actualEntries.get(key), desiredEntries.get(key));
             if (!same) {
                 keys.add(key);
             }
@@ -118,7 +118,7 @@ public record K3sConfig(String cluster, SortedMap<String, String> values, Sorted
         return keys;
     }
 
-    private static List<String> items(String text) {
+    private static List<String> parseItems(String text) {
         List<String> items = new ArrayList<>();
         Matcher item = ITEM.matcher(text);
         while (item.find()) {

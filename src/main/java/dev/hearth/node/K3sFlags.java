@@ -15,12 +15,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Flags of k3s by their names without {@code --}, as they came: a switch has the value {@code true}. */
+/**
+ * k3s flags by name without the leading {@code --}, with values in their original order. A boolean flag has the value
+ * {@code true}.
+ */
 public record K3sFlags(SortedMap<String, List<String>> values) {
-    /** Lists that k3s also takes with commas (k3s documentation, "k3s server"). */
-    private static final Set<String> WITH_COMMAS = Set.of("tls-san", "disable", "node-ip");
+    /** The list flags that k3s also accepts as comma-separated values (k3s documentation, "k3s server"). */
+    private static final Set<String> COMMA_SEPARATED = Set.of("tls-san", "disable", "node-ip");
 
-    private static final Pattern JSON_TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
+    private static final Pattern JSON_STRING = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
 
     public K3sFlags {
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
@@ -37,30 +40,32 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
     }
 
     /**
-     * Of the Node's annotation {@code k3s.io/node-args}: the command line and the files of a k3s that runs, secrets
-     * blanked out (k3s#3290).
+     * Parses the Node annotation {@code k3s.io/node-args}, which contains the command line and configuration files of a
+     * running k3s with secrets redacted (k3s#3290).
      */
     public static K3sFlags ofAnnotation(String json) {
-        List<String> words = new ArrayList<>();
-        Matcher text = JSON_TEXT.matcher(json);
+        List<String> arguments = new ArrayList<>();
+        Matcher text = JSON_STRING.matcher(json);
         while (text.find()) {
-            words.add(text.group(1).replaceAll("\\\\(.)", "$1"));
+            arguments.add(text.group(1).replaceAll("\\\\(.)", "$1"));
         }
-        return ofWords(words);
+        return ofArguments(arguments);
     }
 
-    /** Of a command line: {@code server --disable traefik --debug --tls-san=a}. */
-    public static K3sFlags ofWords(List<String> words) {
+    /** Parses a command line such as {@code server --disable traefik --debug --tls-san=a}. */
+    public static K3sFlags ofArguments(List<String> arguments) {
         TreeMap<String, List<String>> found = new TreeMap<>();
-        for (int i = 0; i < words.size(); i++) {
-            String word = words.get(i);
-            if (word.startsWith("--")) {
-                int equals = word.indexOf('=');
-                boolean follows =
-                        equals < 0 && i + 1 < words.size() && !words.get(i + 1).startsWith("--");
-                String value = equals > 0 ? word.substring(equals + 1) : follows ? words.get(++i) : "true";
+        for (int i = 0; i < arguments.size(); i++) {
+            String argument = arguments.get(i);
+            if (argument.startsWith("--")) {
+                int equals = argument.indexOf('=');
+                boolean valueFollows = equals < 0
+                        && i + 1 < arguments.size()
+                        && !arguments.get(i + 1).startsWith("--");
+                String value = equals > 0 ? argument.substring(equals + 1) : valueFollows ? arguments.get(++i) : "true";
                 found.computeIfAbsent(
-                                equals > 0 ? word.substring(2, equals) : word.substring(2), key -> new ArrayList<>())
+                                equals > 0 ? argument.substring(2, equals) : argument.substring(2),
+                                key -> new ArrayList<>())
                         .add(value);
             }
         }
@@ -68,31 +73,31 @@ public record K3sFlags(SortedMap<String, List<String>> values) {
     }
 
     public K3sFlags without(Set<String> keys) {
-        TreeMap<String, List<String>> fewer = new TreeMap<>(values);
-        fewer.keySet().removeAll(keys);
-        return new K3sFlags(fewer);
+        TreeMap<String, List<String>> remaining = new TreeMap<>(values);
+        remaining.keySet().removeAll(keys);
+        return new K3sFlags(remaining);
     }
 
-    /** Whether a flag has the values that {@code wanted} has for it; of names in the certificate more are fine. */
-    public boolean fulfils(String key, K3sFlags wanted) {
-        return key.equals("tls-san") ? includes(key, wanted) : set(key).equals(wanted.set(key));
+    /** Returns whether a flag has the desired values. Extra TLS SANs are allowed. */
+    public boolean satisfies(String key, K3sFlags desired) {
+        return key.equals("tls-san") ? includes(key, desired) : valueSet(key).equals(desired.valueSet(key));
     }
 
-    /** Whether it has all that {@code wanted} has for a flag, and perhaps more. */
-    public boolean includes(String key, K3sFlags wanted) {
-        return set(key).containsAll(wanted.set(key));
+    /** Returns whether a flag has at least the desired values. */
+    public boolean includes(String key, K3sFlags desired) {
+        return valueSet(key).containsAll(desired.valueSet(key));
     }
 
-    /** The flags that are not as {@code wanted} has them. */
-    public List<String> differences(K3sFlags wanted) {
+    /** Returns the flags that differ from the desired ones. */
+    public List<String> differences(K3sFlags desired) {
         SortedSet<String> keys = new TreeSet<>(values.keySet());
-        keys.addAll(wanted.values.keySet());
-        return keys.stream().filter(key -> !fulfils(key, wanted)).toList();
+        keys.addAll(desired.values.keySet());
+        return keys.stream().filter(key -> !satisfies(key, desired)).toList();
     }
 
-    private Set<String> set(String key) {
+    private Set<String> valueSet(String key) {
         List<String> all = values.getOrDefault(key, List.of());
-        return WITH_COMMAS.contains(key)
+        return COMMA_SEPARATED.contains(key)
                 ? all.stream()
                         .flatMap(value -> Arrays.stream(value.split(",")))
                         .map(String::strip)

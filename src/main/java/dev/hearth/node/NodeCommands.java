@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node;
 
-import dev.hearth.domain.net.Ipv4;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.RemoteCommand;
 import java.time.Duration;
@@ -9,21 +9,22 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The commands that Hearth gives a node, by name. Those of snapshots, of mends and of the run's lock stand in
- * {@link SnapshotCommands}, {@link dev.hearth.node.mend.MendCommands} and {@link LockCommands}, and an upload's with
- * its adapter. Whoever plays a node (practice, tests) answers these names and arguments and never reads the scripts.
+ * The named commands that Hearth runs on a node. Those for snapshots, remediations and the run lock are in
+ * {@link EtcdSnapshotCommands}, {@link dev.hearth.node.remediation.RemediationCommands} and {@link RunLockCommands},
+ * and those for uploads are in the SSH adapter. Simulated nodes (Practice mode, tests) dispatch on the command names
+ * and arguments and never interpret the scripts.
  */
 public final class NodeCommands {
     /**
-     * Exit code of {@link #readFile}, {@link #sumOfFile}, {@link #stampOfFile} and {@link #k3sVersion} for a file that
-     * is not there.
+     * The exit code of {@link #readFile}, {@link #fileChecksum}, {@link #fileStamp} and {@link #k3sVersion} if the file
+     * does not exist.
      */
-    public static final int ABSENT = 44;
+    public static final int EXIT_ABSENT = 44;
 
     private static final String READ = "[ -e \"$1\" ] || exit 44; cat -- \"$1\"";
-    private static final String SUM = "[ -e \"$1\" ] || exit 44; sha256sum -- \"$1\" | cut -d ' ' -f 1";
-    /** As the survey says it. */
-    private static final String STAMP = "[ -e \"$1\" ] || exit 44; stat -c '%d %i %s %y %z' -- \"$1\"";
+    private static final String CHECKSUM = "[ -e \"$1\" ] || exit 44; sha256sum -- \"$1\" | cut -d ' ' -f 1";
+    /** Uses the same format as the fact collection script. */
+    private static final String FILE_STAMP = "[ -e \"$1\" ] || exit 44; stat -c '%d %i %s %y %z' -- \"$1\"";
 
     private static final String VERSION = "[ -x \"$1\" ] || exit 44; \"$1\" --version | awk 'NR == 1 {print $3}'";
     private static final String WRITE = """
@@ -42,7 +43,7 @@ public final class NodeCommands {
     private static final String STATE = """
             systemctl show -p LoadState,UnitFileState,ActiveState,SubState,Result,NRestarts,ActiveEnterTimestamp "$1"
             """;
-    /** reset-failed sets the restart counter to 0 (systemctl(1)), so that a later count is of this start alone. */
+    /** reset-failed resets the restart counter (systemctl(1)), so that a later count refers only to this start. */
     private static final String START = """
             systemctl reset-failed "$1" 2>/dev/null || true
             systemctl start --no-block "$1"
@@ -53,8 +54,8 @@ public final class NodeCommands {
             systemctl restart --no-block "$1"
             """;
     private static final String JOURNAL = "journalctl -u \"$1\" -n \"$2\" -o cat --no-pager --since=-3min";
-    /** What the kernel remembers of an earlier owner would be believed for minutes, so it is forgotten first. */
-    private static final String NEIGHBOUR = """
+    /** Flushes the neighbor cache first, because a stale entry for an earlier owner would be trusted for minutes. */
+    private static final String NEIGHBOR = """
             ip neigh flush to "$1" 2>/dev/null || true
             ping -c 1 -W 1 "$1" >/dev/null 2>&1 &
             while :; do
@@ -65,8 +66,10 @@ public final class NodeCommands {
             done
             echo "$mac"
             """;
-    /** A drop-in under /run lasts until the next boot, when the disabled unit does not start (systemd.unit(5)). */
-    private static final String RETIRE = """
+    /**
+     * A drop-in under /run lasts until the next boot, after which the disabled unit does not start (systemd.unit(5)).
+     */
+    private static final String DISABLE_RESTART = """
             set -eu
             systemctl disable "$1" 2>/dev/null
             mkdir -p "/run/systemd/system/$1.service.d"
@@ -74,10 +77,10 @@ public final class NodeCommands {
             systemctl daemon-reload
             """;
     /**
-     * Disabled as well: without its data it must not begin a cluster of its own. The data is put aside as k3s does it.
-     * $1 the unit
+     * Also disables the unit, because without its data it must not initialize a new cluster. The data is moved aside as
+     * k3s does it. $1 is the unit.
      */
-    private static final String RESIGN = """
+    private static final String DISCARD_ETCD = """
             set -eu
             systemctl disable "$1" 2>/dev/null || true
             systemctl stop "$1"
@@ -86,7 +89,7 @@ public final class NodeCommands {
             sync "$d" || sync
             """;
 
-    private static final String RECALL = """
+    private static final String RESTORE_RESTART = """
             f="/run/systemd/system/$1.service.d/hearth.conf"
             if [ -e "$f" ]; then rm -f "$f" && systemctl daemon-reload; fi
             """;
@@ -95,121 +98,126 @@ public final class NodeCommands {
     private NodeCommands() {}
 
     /**
-     * Everything that can be asked at once; {@link NodeFacts#parse} reads the answer.
+     * Collects all facts in one command. {@link NodeFacts#parse} parses the output.
      *
-     * @param vip the planned shared address
-     * @param addresses to look for on the LAN; each is pinged once, a second at most, all side by side
-     * @param urls that the node has to reach, each within 5 s
+     * @param vip the planned VIP
+     * @param addresses IPs to probe on the LAN; all are pinged once in parallel, for at most a second
+     * @param urls URLs that the node must reach, each within 5 s
      */
-    public static RemoteCommand survey(Ipv4 vip, List<Ipv4> addresses, List<String> urls) {
-        return survey("", vip, addresses, urls);
+    public static RemoteCommand collectFacts(Ipv4 vip, List<Ipv4> addresses, List<String> urls) {
+        return collectFacts("", vip, addresses, urls);
     }
 
     /**
-     * What a node is and what stands on it but k3s's version, of {@link #survey}; writes nothing, not even to try the
-     * disk.
+     * Collects the subset of {@link #collectFacts} that describes the node and its installed software, except the k3s
+     * version. It writes nothing, not even to test the disk.
      */
-    public static RemoteCommand facts(Ipv4 vip) {
-        return survey("brief", vip, List.of(), List.of());
+    public static RemoteCommand collectBriefFacts(Ipv4 vip) {
+        return collectFacts("brief", vip, List.of(), List.of());
     }
 
     /**
-     * Whom a node sees on the LAN and who gave it its address, of {@link #survey}; needs no root.
+     * Collects the subset of {@link #collectFacts} that lists the node's LAN neighbors and its DHCP server. It does not
+     * need root.
      *
-     * @param addresses to ask for first, by a packet each; about 2 s
+     * @param addresses IPs to probe first with one packet each, which takes about 2 s
      */
-    public static RemoteCommand lan(List<Ipv4> addresses) {
-        return RemoteCommand.script("survey", Scripts.TEXT, "", joined(addresses), "", K3sPaths.DATA, "lan")
-                .within(Duration.ofSeconds(15));
+    public static RemoteCommand scanLan(List<Ipv4> addresses) {
+        return RemoteCommand.script("survey", NodeScripts.FACTS, "", joinAddresses(addresses), "", K3sPaths.DATA, "lan")
+                .withTimeout(Duration.ofSeconds(15));
     }
 
-    private static String joined(List<Ipv4> addresses) {
+    private static String joinAddresses(List<Ipv4> addresses) {
         return addresses.stream().map(Ipv4::toString).collect(Collectors.joining(" "));
     }
 
-    private static RemoteCommand survey(String extent, Ipv4 vip, List<Ipv4> addresses, List<String> urls) {
+    private static RemoteCommand collectFacts(String mode, Ipv4 vip, List<Ipv4> addresses, List<String> urls) {
         return RemoteCommand.script(
                         "survey",
-                        Scripts.TEXT,
+                        NodeScripts.FACTS,
                         vip.toString(),
-                        joined(addresses),
+                        joinAddresses(addresses),
                         String.join(" ", urls),
                         K3sPaths.DATA,
-                        extent)
+                        mode)
                 .asRoot()
-                .within(Duration.ofSeconds(30));
+                .withTimeout(Duration.ofSeconds(30));
     }
 
     /**
-     * Listens and knocks on the ports that nodes need of one another; all nodes run it at the same time, for 1.5 s at
-     * the most. Ends with 127 where there is no perl. {@link Survey#parse} reads the answer: {@code mesh=ADDRESS PROTO
-     * PORT ok|refused|timeout|unreachable}, {@code mesh.mtu=ADDRESS BYTES ok|lost}, {@code mesh.busy=PROTO PORT}.
+     * Tests the ports that nodes need between each other by listening and connecting. All nodes run it at the same
+     * time, for at most 1.5 s. It exits with 127 if perl is missing. {@link ScriptOutput#parse} parses the output:
+     * {@code mesh=ADDRESS PROTO PORT ok|refused|timeout|unreachable}, {@code mesh.mtu=ADDRESS BYTES ok|lost},
+     * {@code mesh.busy=PROTO PORT}.
      *
-     * @param callers {@code proto:port:address} of each knock to expect
-     * @param knocks the same of each to make
-     * @param mtu of the interface, bytes
+     * @param expectedPeers {@code proto:port:address} of each expected incoming probe
+     * @param probes each outgoing probe, in the same format
+     * @param mtu the interface's MTU in bytes
      */
-    public static RemoteCommand mesh(List<String> callers, List<String> knocks, int mtu) {
+    public static RemoteCommand testConnectivity(List<String> expectedPeers, List<String> probes, int mtu) {
         return RemoteCommand.of(
                         "mesh",
                         "perl",
                         "-e",
-                        Scripts.MESH,
-                        String.join(" ", callers),
-                        String.join(" ", knocks),
+                        NodeScripts.CONNECTIVITY,
+                        String.join(" ", expectedPeers),
+                        String.join(" ", probes),
                         String.valueOf(mtu))
                 .asRoot()
-                .within(Duration.ofSeconds(10));
+                .withTimeout(Duration.ofSeconds(10));
     }
 
     public static RemoteCommand readFile(String path) {
         return RemoteCommand.script("read-file", READ, path).asRoot();
     }
 
-    /** SHA-256 of a file, 64 hex digits. */
-    public static RemoteCommand sumOfFile(String path) {
-        return RemoteCommand.script("sum-file", SUM, path).asRoot();
+    /** Prints the SHA-256 of a file as 64 hex digits. */
+    public static RemoteCommand fileChecksum(String path) {
+        return RemoteCommand.script("sum-file", CHECKSUM, path).asRoot();
     }
 
-    /** Device, inode, size and both times of a file: another one after each write. */
-    public static RemoteCommand stampOfFile(String path) {
-        return RemoteCommand.script("stamp-file", STAMP, path).asRoot();
+    /** Prints the device, inode, size, mtime and ctime of a file. The result changes with every write. */
+    public static RemoteCommand fileStamp(String path) {
+        return RemoteCommand.script("stamp-file", FILE_STAMP, path).asRoot();
     }
 
     /**
-     * Replaces a file atomically; it is on the disk when the command ends.
+     * Replaces a file atomically. The content is synced to disk when the command ends.
      *
-     * @param mode octal permissions as {@code 0600}
+     * @param mode octal permissions, such as {@code 0600}
      */
     public static RemoteCommand writeFile(String path, String mode, Secret content) {
-        return RemoteCommand.script("write-file", WRITE, path, mode, length(content))
+        return RemoteCommand.script("write-file", WRITE, path, mode, byteLength(content))
                 .asRoot()
                 .withInput(content);
     }
 
-    /** In bytes, sent along so that the script can tell an input that a broken connection cut from a whole one. */
-    static String length(Secret input) {
+    /**
+     * Returns the length in bytes. It is sent along so that the script can detect input truncated by a broken
+     * connection.
+     */
+    static String byteLength(Secret input) {
         return String.valueOf(input.reveal().length);
     }
 
-    /** Version of the k3s binary. Half a second on a small board, so nobody asks who does not need it. */
+    /** Prints the version of the k3s binary. This takes half a second on a small board, so call it only when needed. */
     public static RemoteCommand k3sVersion() {
         return RemoteCommand.script("k3s-version", VERSION, K3sPaths.BINARY).asRoot();
     }
 
-    /** {@link UnitState#parse} reads the answer. */
+    /** Prints the state of a systemd unit. {@link SystemdUnitState#parse} parses the output. */
     public static RemoteCommand unitState(String unit) {
         return RemoteCommand.script("unit-state", STATE, unit).asRoot();
     }
 
-    /** {@link K3sProcess#parse} reads the answer. */
+    /** Prints how k3s was started. {@link K3sProcessInfo#parse} parses the output. */
     public static RemoteCommand k3sProcess(String unit) {
-        return RemoteCommand.script("k3s-process", Scripts.PROCESS, unit).asRoot();
+        return RemoteCommand.script("k3s-process", NodeScripts.PROCESS, unit).asRoot();
     }
 
     /**
-     * Starts without waiting: k3s is Type=notify without a timeout, so waiting could last for ever (docs/facts.md, k3s:
-     * starting).
+     * Starts a unit without waiting. k3s is Type=notify without a timeout, so waiting could block forever
+     * (docs/facts.md, k3s: starting).
      */
     public static RemoteCommand startUnit(String unit) {
         return RemoteCommand.script("start-unit", START, unit).asRoot();
@@ -219,28 +227,28 @@ public final class NodeCommands {
         return RemoteCommand.script("restart-unit", RESTART, unit).asRoot();
     }
 
-    /** Stops a unit until somebody starts it or the machine boots; pods go on. */
+    /** Stops a unit until it is started again or the machine reboots. Pods keep running. */
     public static RemoteCommand stopUnit(String unit) {
-        return RemoteCommand.of("stop-unit", "systemctl", "stop", unit).asRoot().within(Duration.ofMinutes(3));
+        return RemoteCommand.of("stop-unit", "systemctl", "stop", unit).asRoot().withTimeout(Duration.ofMinutes(3));
     }
 
     /**
-     * The newest lines of the last three minutes.
+     * Prints the newest journal lines from the last three minutes.
      *
-     * @param lines how many at the most
+     * @param lines the maximum number of lines
      */
-    public static RemoteCommand journal(String unit, int lines) {
+    public static RemoteCommand readJournal(String unit, int lines) {
         return RemoteCommand.script("read-journal", JOURNAL, unit, String.valueOf(lines))
                 .asRoot();
     }
 
     /**
-     * Runs k3s's own installer from standard input, so that it leaves no file: units, links and the uninstall script,
-     * no download and no start.
+     * Runs the k3s installer from standard input, so that it leaves no file behind. It creates the units, links and
+     * uninstall script, but downloads and starts nothing.
      *
-     * @param kind {@code server} or {@code agent}
+     * @param role {@code server} or {@code agent}
      */
-    public static RemoteCommand installK3s(String kind, Secret installer) {
+    public static RemoteCommand installK3s(String role, Secret installer) {
         return RemoteCommand.of(
                         "install-k3s",
                         "env",
@@ -250,81 +258,83 @@ public final class NodeCommands {
                         "sh",
                         "-s",
                         "-",
-                        kind)
+                        role)
                 .asRoot()
                 .withInput(installer)
-                .within(Duration.ofMinutes(2));
+                .withTimeout(Duration.ofMinutes(2));
     }
 
-    /**
-     * Prints the MAC address that answers for an address, even when its owner drops pings; nothing when nobody does.
-     */
-    public static RemoteCommand neighbour(Ipv4 address) {
-        return RemoteCommand.script("neighbour", NEIGHBOUR, address.toString()).asRoot();
+    /** Prints the MAC address of an IP, even if its owner drops pings. Prints nothing if the IP is unused. */
+    public static RemoteCommand resolveMac(Ipv4 address) {
+        return RemoteCommand.script("neighbour", NEIGHBOR, address.toString()).asRoot();
     }
 
-    /** Names of the images that the node's containerd has, a line each. */
-    public static RemoteCommand images() {
+    /** Prints the images in the node's containerd, one per line. */
+    public static RemoteCommand listImages() {
         return RemoteCommand.of("list-images", "k3s", "ctr", "-n", "k8s.io", "images", "ls", "-q")
                 .asRoot();
     }
 
-    /** By the way that the kubelet goes, so with the mirrors of registries.yaml. */
+    /** Pulls an image through the CRI as the kubelet does, so the mirrors in registries.yaml apply. */
     public static RemoteCommand pullImage(String image) {
         return RemoteCommand.of("pull-image", "k3s", "crictl", "pull", image)
                 .asRoot()
-                .within(Duration.ofMinutes(10));
+                .withTimeout(Duration.ofMinutes(10));
     }
 
     /**
-     * k3s goes on, but once it ends it starts no more: a server whose etcd member was removed would otherwise join
-     * again by itself.
+     * Leaves k3s running but prevents it from restarting. Otherwise a server whose etcd member was removed would rejoin
+     * by itself.
      */
-    public static RemoteCommand retire(String unit) {
-        return RemoteCommand.script("retire", RETIRE, unit).asRoot();
+    public static RemoteCommand disableRestart(String unit) {
+        return RemoteCommand.script("retire", DISABLE_RESTART, unit).asRoot();
     }
 
-    /** Ends a server that is to join anew, and puts its etcd data aside; pods go on. */
-    public static RemoteCommand resign(String unit) {
-        return RemoteCommand.script("resign", RESIGN, unit).asRoot().within(Duration.ofMinutes(3));
+    /** Stops a server that is to rejoin as a new member, and moves its etcd data aside. Pods keep running. */
+    public static RemoteCommand stopAndDiscardEtcd(String unit) {
+        return RemoteCommand.script("resign", DISCARD_ETCD, unit).asRoot().withTimeout(Duration.ofMinutes(3));
     }
 
-    /** Undoes {@link #retire} for a server that stays after all, but for its unit's start at boot. */
-    public static RemoteCommand recall(String unit) {
-        return RemoteCommand.script("recall", RECALL, unit).asRoot();
+    /**
+     * Undoes {@link #disableRestart} for a server that stays in the cluster after all. It does not re-enable the unit
+     * at boot.
+     */
+    public static RemoteCommand restoreRestart(String unit) {
+        return RemoteCommand.script("recall", RESTORE_RESTART, unit).asRoot();
     }
 
-    /** Ends k3s and all pods of the node for good, and takes the shared address off its interface; files stay. */
-    public static RemoteCommand halt(Ipv4 vip) {
-        return RemoteCommand.script("halt", Scripts.UNINSTALL, vip.toString(), "halt")
+    /** Permanently stops k3s and all pods on the node, and removes the VIP from its interface. Files are kept. */
+    public static RemoteCommand stopPermanently(Ipv4 vip) {
+        return RemoteCommand.script("halt", NodeScripts.UNINSTALL, vip.toString(), "halt")
                 .asRoot()
-                .within(Duration.ofMinutes(3));
+                .withTimeout(Duration.ofMinutes(3));
     }
 
-    /** As {@link #halt}, and removes k3s, its data and what Hearth wrote. */
+    /** Does the same as {@link #stopPermanently}, and also removes k3s, its data and Hearth's files. */
     public static RemoteCommand uninstall(Ipv4 vip) {
-        return RemoteCommand.script("uninstall", Scripts.UNINSTALL, vip.toString(), "all")
+        return RemoteCommand.script("uninstall", NodeScripts.UNINSTALL, vip.toString(), "all")
                 .asRoot()
-                .within(Duration.ofMinutes(5));
+                .withTimeout(Duration.ofMinutes(5));
     }
 
     /**
-     * {@link Survey#parse} reads the answer: {@code left=KIND WHAT} for each thing that k3s, kube-vip or Hearth left.
+     * Prints {@code left=KIND WHAT} for each leftover of k3s, kube-vip or Hearth. {@link ScriptOutput#parse} parses the
+     * output.
      */
-    public static RemoteCommand leftovers(Ipv4 vip) {
-        return RemoteCommand.script("leftovers", Scripts.LEFTOVERS, vip.toString())
+    public static RemoteCommand listLeftovers(Ipv4 vip) {
+        return RemoteCommand.script("leftovers", NodeScripts.LEFTOVERS, vip.toString())
                 .asRoot();
     }
 
     /**
-     * How it stands with all that Hearth can put right; {@link Survey#parse} reads the answer,
-     * {@link dev.hearth.node.mend.Mending} judges it.
+     * Collects the state of everything that Hearth can remediate. {@link ScriptOutput#parse} parses the output, and
+     * {@link dev.hearth.node.remediation.Remediator} evaluates it.
      *
-     * @param vip the planned shared address
-     * @param own the node's address on the LAN
+     * @param vip the planned VIP
+     * @param nodeAddress the node's LAN IP
      */
-    public static RemoteCommand mendLook(Ipv4 vip, Ipv4 own) {
-        return RemoteCommand.script("mend-look", Scripts.MEND, vip.toString(), own.toString())
+    public static RemoteCommand probeRemediations(Ipv4 vip, Ipv4 nodeAddress) {
+        return RemoteCommand.script("mend-look", NodeScripts.REMEDIATION, vip.toString(), nodeAddress.toString())
                 .asRoot();
     }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.node;
 
+import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.cluster.Role;
-import dev.hearth.domain.net.Ipv4;
-import dev.hearth.domain.net.Sighting;
+import dev.hearth.domain.network.DiscoveredDevice;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Arch;
 import java.time.Instant;
@@ -14,174 +14,185 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * What a node said of itself. Typed where the recipe decides by it; all else is asked of the survey by its key.
+ * The facts that a node reported about itself. Values that provisioning decisions depend on are typed, and the rest are
+ * read from the raw output by key.
  *
- * @param node the name that the plan gives it
- * @param arch empty for a processor that Hearth has no k3s for
- * @param addresses IPv4 addresses by interface, loopback left out
+ * @param node the node's name in the plan
+ * @param arch empty if Hearth has no k3s binary for the CPU
+ * @param addresses the IPv4 addresses with their interfaces, excluding loopback
  */
-public record NodeFacts(String node, Survey survey, Optional<Arch> arch, List<Address> addresses) {
+public record NodeFacts(String node, ScriptOutput raw, Optional<Arch> arch, List<InterfaceAddress> addresses) {
     public NodeFacts {
         addresses = List.copyOf(addresses);
     }
 
     public static NodeFacts parse(String node, String output) throws ProblemException {
-        Survey survey = Survey.parse(node, output);
-        List<Address> addresses = survey.words("net.address").stream()
-                .filter(words -> words.length == 3 && words[1].matches("[0-9.]+/[0-9]+") && !words[0].equals("lo"))
-                .map(words -> new Address(
-                        words[0],
-                        Ipv4.of(words[1].substring(0, words[1].indexOf('/'))),
-                        Integer.parseInt(words[1].substring(words[1].indexOf('/') + 1)),
-                        words[2].equals("dynamic")))
+        ScriptOutput raw = ScriptOutput.parse(node, output);
+        List<InterfaceAddress> addresses = raw.fields("net.address").stream()
+                .filter(fields -> fields.length == 3 && fields[1].matches("[0-9.]+/[0-9]+") && !fields[0].equals("lo"))
+                .map(fields -> new InterfaceAddress(
+                        fields[0],
+                        Ipv4.of(fields[1].substring(0, fields[1].indexOf('/'))),
+                        Integer.parseInt(fields[1].substring(fields[1].indexOf('/') + 1)),
+                        fields[2].equals("dynamic")))
                 .toList();
-        return new NodeFacts(node, survey, survey.one("os.machine").flatMap(Arch::ofMachine), addresses);
+        return new NodeFacts(node, raw, raw.first("os.machine").flatMap(Arch::fromUname), addresses);
     }
 
-    /** The interface that has the address. */
+    /** Returns the interface that has the IP. */
     public Optional<String> interfaceOf(Ipv4 address) {
         return addresses.stream()
-                .filter(has -> has.address().equals(address))
-                .map(Address::networkInterface)
-                .findFirst();
-    }
-
-    /** The interface of the default route that counts; the kernel lists the one with the lowest metric first. */
-    public Optional<String> defaultRoute() {
-        return survey.words("net.route").stream()
-                .filter(words -> words.length == 3 && words[0].equals("default"))
-                .map(words -> words[2])
-                .findFirst();
-    }
-
-    /** MAC address that answers for an address on the LAN, as the node's neighbour table has it. */
-    public Optional<String> neighbour(Ipv4 address) {
-        return survey.words("net.neighbour").stream()
-                .filter(words -> words.length == 2 && words[0].equals(address.toString()))
-                .map(words -> words[1])
+                .filter(candidate -> candidate.address().equals(address))
+                .map(InterfaceAddress::networkInterface)
                 .findFirst();
     }
 
     /**
-     * Whom its neighbour table has.
-     *
-     * @param asked when it was asked
+     * Returns the interface of the effective default route. The kernel lists the route with the lowest metric first.
      */
-    public List<Sighting> neighbours(Instant asked) {
-        return survey.words("net.seen").stream()
-                .filter(words ->
-                        words.length == 3 && words[1].matches("[0-9a-f:]{17}") && words[2].matches("[0-9]{1,7}"))
-                .flatMap(words -> Ipv4.parse(words[0]).stream()
-                        .map(address -> new Sighting(
-                                address, asked.minusSeconds(Long.parseLong(words[2])), new TreeSet<>(), words[1], "")))
-                .toList();
-    }
-
-    /** The server that gave it an address by DHCP; empty when it does not tell. */
-    public Optional<Ipv4> leasedBy(Ipv4 address) {
-        return survey.words("net.lease").stream()
-                .filter(words -> words.length == 2 && words[0].equals(address.toString()))
-                .flatMap(words -> Ipv4.parse(words[1]).stream())
+    public Optional<String> defaultRouteInterface() {
+        return raw.fields("net.route").stream()
+                .filter(fields -> fields.length == 3 && fields[0].equals("default"))
+                .map(fields -> fields[2])
                 .findFirst();
     }
 
-    /** The hardware address of the interface that has this address. */
+    /** Returns the MAC address of an IP according to the node's neighbor table. */
+    public Optional<String> neighborMac(Ipv4 address) {
+        return raw.fields("net.neighbour").stream()
+                .filter(fields -> fields.length == 2 && fields[0].equals(address.toString()))
+                .map(fields -> fields[1])
+                .findFirst();
+    }
+
+    /**
+     * Returns the devices in the node's neighbor table.
+     *
+     * @param collectedAt when the facts were collected
+     */
+    public List<DiscoveredDevice> neighbors(Instant collectedAt) {
+        return raw.fields("net.seen").stream()
+                .filter(fields ->
+                        fields.length == 3 && fields[1].matches("[0-9a-f:]{17}") && fields[2].matches("[0-9]{1,7}"))
+                .flatMap(fields -> Ipv4.parse(fields[0]).stream()
+                        .map(address -> new DiscoveredDevice(
+                                address,
+                                collectedAt.minusSeconds(Long.parseLong(fields[2])),
+                                new TreeSet<>(),
+                                fields[1],
+                                "")))
+                .toList();
+    }
+
+    /** Returns the DHCP server that assigned an IP, or empty if the node does not report it. */
+    public Optional<Ipv4> dhcpServerOf(Ipv4 address) {
+        return raw.fields("net.lease").stream()
+                .filter(fields -> fields.length == 2 && fields[0].equals(address.toString()))
+                .flatMap(fields -> Ipv4.parse(fields[1]).stream())
+                .findFirst();
+    }
+
+    /** Returns the MAC address of the interface that has the IP. */
     public Optional<String> macOf(Ipv4 address) {
         return interfaceOf(address)
-                .flatMap(name -> survey.words("net.link").stream()
-                        .filter(words -> words.length > 1 && words[0].equals(name) && words[1].matches("[0-9a-f:]{17}"))
-                        .map(words -> words[1])
+                .flatMap(name -> raw.fields("net.link").stream()
+                        .filter(fields ->
+                                fields.length > 1 && fields[0].equals(name) && fields[1].matches("[0-9a-f:]{17}"))
+                        .map(fields -> fields[1])
                         .findFirst());
     }
 
-    public boolean answersPing(Ipv4 address) {
-        return survey.all("net.pong").contains(address.toString());
+    public boolean respondsToPing(Ipv4 address) {
+        return raw.all("net.pong").contains(address.toString());
     }
 
-    /** A kernel setting. */
+    /** Returns the value of a kernel parameter. */
     public Optional<Long> sysctl(String key) {
-        return survey.words("os.sysctl").stream()
-                .filter(words -> words.length == 2 && words[0].equals(key) && words[1].matches("[0-9]{1,18}"))
-                .map(words -> Long.valueOf(words[1]))
+        return raw.fields("os.sysctl").stream()
+                .filter(fields -> fields.length == 2 && fields[0].equals(key) && fields[1].matches("[0-9]{1,18}"))
+                .map(fields -> Long.valueOf(fields[1]))
                 .findFirst();
     }
 
-    /** What there is of k3s on it. */
+    /** Returns the state of any existing k3s installation. */
     public ExistingK3s k3s() {
         return new ExistingK3s(
-                survey.one("old.k3s"),
-                survey.words("old.unit").stream().map(words -> words[0]).toList(),
-                survey.words("old.unit").stream().anyMatch(words -> words.length == 2 && words[1].equals("active")),
-                survey.one("old.config"),
-                survey.one("old.name"),
-                survey.all("old.data").contains("server"),
-                survey.all("old.data").contains("etcd"),
-                !survey.all("old.data").isEmpty(),
-                survey.one("old.restore").map(RestoreMark::parse),
-                survey.one("old.authority"),
-                survey.number("old.election").map(Double::intValue));
+                raw.first("old.k3s"),
+                raw.fields("old.unit").stream().map(fields -> fields[0]).toList(),
+                raw.fields("old.unit").stream().anyMatch(fields -> fields.length == 2 && fields[1].equals("active")),
+                raw.first("old.config"),
+                raw.first("old.name"),
+                raw.all("old.data").contains("server"),
+                raw.all("old.data").contains("etcd"),
+                !raw.all("old.data").isEmpty(),
+                raw.first("old.restore").map(RestoreMarker::parse),
+                raw.first("old.authority"),
+                raw.number("old.election").map(Double::intValue));
     }
 
     /**
-     * The address that etcd's members know it by, where the plan has another. After a reset, and until it has started
-     * again, that is a loopback one.
+     * Returns the IP under which etcd knows this member if it differs from the plan. A loopback address, which a member
+     * has between a reset and its next start, is ignored.
      */
-    public Optional<String> movedFrom(NodeSpec planned) {
-        return planned.adopted() || !k3s().member()
+    public Optional<String> previousEtcdAddress(NodeSpec planned) {
+        return planned.adopted() || !k3s().etcdMember()
                 ? Optional.empty()
-                : survey.one("old.address")
+                : raw.first("old.address")
                         .filter(found -> !found.startsWith("127.")
                                 && !found.equals(planned.address().toString()));
     }
 
-    /** MAC addresses of its interfaces. */
+    /** Returns the MAC addresses of the node's interfaces. */
     public List<String> macs() {
-        return survey.words("net.link").stream()
-                .filter(words -> words.length > 1)
-                .map(words -> words[1])
+        return raw.fields("net.link").stream()
+                .filter(fields -> fields.length > 1)
+                .map(fields -> fields[1])
                 .toList();
     }
 
-    /** Ports that something listens on: protocol, port, program. */
-    public List<String[]> ports() {
-        return survey.words("net.port").stream()
-                .filter(words -> words.length == 3)
+    /** Returns the listening ports as protocol, port and program. */
+    public List<String[]> listeningPorts() {
+        return raw.fields("net.port").stream()
+                .filter(fields -> fields.length == 3)
                 .toList();
     }
 
-    /** States of kernel modules that k3s needs: loaded, available, missing or unknown. */
-    public List<String[]> modules() {
-        return survey.words("os.module").stream()
-                .filter(words -> words.length == 2)
+    /** Returns the states of the kernel modules that k3s needs: loaded, available, missing or unknown. */
+    public List<String[]> kernelModules() {
+        return raw.fields("os.module").stream()
+                .filter(fields -> fields.length == 2)
                 .toList();
     }
 
-    public List<String> controllers() {
-        return survey.one("os.controllers")
+    public List<String> cgroupControllers() {
+        return raw.first("os.controllers")
                 .map(line -> Arrays.asList(line.split(" +")))
                 .orElse(List.of());
     }
 
-    /** @param dynamic whether it came by DHCP */
-    public record Address(String networkInterface, Ipv4 address, int prefix, boolean dynamic) {}
+    /**
+     * An IP address on an interface.
+     *
+     * @param dynamic whether it was assigned by DHCP
+     */
+    public record InterfaceAddress(String networkInterface, Ipv4 address, int prefix, boolean dynamic) {}
 
     /**
-     * What was found of an earlier k3s.
+     * The state of an existing k3s installation.
      *
-     * @param version of the binary; empty when there is none, and where it was not asked: see
-     *     {@link NodeShell#k3sVersion}
-     * @param units of k3s and k3s-agent those that there are
-     * @param active whether one of them runs
-     * @param cluster name of Hearth's cluster in config.yaml, or {@code foreign}; empty when there is no config.yaml
-     * @param name that its config.yaml gives the node; empty where it gives none
-     * @param serverData whether an etcd or SQLite database is there
-     * @param member whether etcd ran here: when it starts, it is the member that it was
-     * @param data whether k3s ever ran
-     * @param restore what Hearth's mark says of a restore that has not ended; empty when there is none
-     * @param authority SHA-256 of the certificate that signs its cluster's, as
-     *     {@link dev.hearth.port.Kubeconfigs#authority}; empty when it never ran
-     * @param election milliseconds after which its config.yaml has etcd elect another leader; empty where it says
-     *     nothing of it
+     * @param version the version of the binary; empty if there is none or it was not queried (see
+     *     {@link NodeClient#k3sVersion})
+     * @param units which of the units k3s and k3s-agent exist
+     * @param active whether one of them is running
+     * @param cluster the Hearth cluster named in config.yaml, or {@code foreign}; empty if there is no config.yaml
+     * @param name the node name in config.yaml; empty if it sets none
+     * @param hasServerData whether an etcd or SQLite database exists
+     * @param etcdMember whether etcd has run here, in which case it starts as the same member
+     * @param hasData whether k3s has ever run
+     * @param restore Hearth's marker of an unfinished restore, if any
+     * @param caFingerprint the SHA-256 of the cluster's CA certificate, as in
+     *     {@link dev.hearth.port.KubeconfigStore#caFingerprint}; empty if k3s never ran
+     * @param electionTimeoutMillis the etcd election timeout in config.yaml in milliseconds; empty if not set
      */
     public record ExistingK3s(
             Optional<String> version,
@@ -189,41 +200,43 @@ public record NodeFacts(String node, Survey survey, Optional<Arch> arch, List<Ad
             boolean active,
             Optional<String> cluster,
             Optional<String> name,
-            boolean serverData,
-            boolean member,
-            boolean data,
-            Optional<RestoreMark> restore,
-            Optional<String> authority,
-            Optional<Integer> election) {
+            boolean hasServerData,
+            boolean etcdMember,
+            boolean hasData,
+            Optional<RestoreMarker> restore,
+            Optional<String> caFingerprint,
+            Optional<Integer> electionTimeoutMillis) {
 
         /**
-         * Whether somebody else, or another cluster of Hearth's, has this node; what Hearth began for this cluster is
-         * not foreign.
+         * Returns whether the node belongs to another Hearth cluster or to an installation not created by Hearth. A
+         * partial installation for this cluster is not foreign.
          */
-        public boolean foreignTo(String name) {
-            boolean ours = cluster.filter(name::equals).isPresent();
-            return !ours && (cluster.isPresent() || data || !units.isEmpty());
+        public boolean isForeignTo(String clusterName) {
+            boolean ownedByCluster = cluster.filter(clusterName::equals).isPresent();
+            return !ownedByCluster && (cluster.isPresent() || hasData || !units.isEmpty());
         }
 
         /**
-         * What the machine is in its cluster, as {@code server node2}, where that is not what the plan has. Neither
-         * changes while k3s is there: etcd and the Node know it by its name, and two units would start on one
-         * configuration. What other hands set up is not compared.
+         * Returns the node's actual role and name, such as {@code server node2}, if they differ from the plan. Neither
+         * can change while k3s is installed: etcd and the Node object identify it by name, and two units would start
+         * with one configuration. Adopted nodes are not compared.
          */
-        public Optional<String> otherwise(NodeSpec planned) {
-            String unit = planned.role() == Role.SERVER ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT;
+        public Optional<String> findIdentityMismatch(NodeSpec planned) {
+            String unit = planned.role() == NodeRole.SERVER ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT;
             boolean otherRole = units.stream().anyMatch(found -> !found.equals(unit));
-            String had = data ? name.orElse(planned.name()) : planned.name();
-            boolean changed = !planned.adopted() && (otherRole || !had.equals(planned.name()));
-            return changed ? Optional.of(words(otherRole != (planned.role() == Role.SERVER), had)) : Optional.empty();
+            String currentName = hasData ? name.orElse(planned.name()) : planned.name();
+            boolean changed = !planned.adopted() && (otherRole || !currentName.equals(planned.name()));
+            return changed
+                    ? Optional.of(formatIdentity(otherRole != (planned.role() == NodeRole.SERVER), currentName))
+                    : Optional.empty();
         }
 
-        /** As {@link #otherwise} says it. */
-        public static String planned(NodeSpec node) {
-            return words(node.role() == Role.SERVER, node.name());
+        /** Returns the planned role and name in the format of {@link #findIdentityMismatch}. */
+        public static String plannedIdentity(NodeSpec node) {
+            return formatIdentity(node.role() == NodeRole.SERVER, node.name());
         }
 
-        private static String words(boolean server, String name) {
+        private static String formatIdentity(boolean server, String name) {
             return (server ? "server " : "agent ") + name;
         }
     }

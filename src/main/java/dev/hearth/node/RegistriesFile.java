@@ -10,17 +10,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * {@code /etc/rancher/k3s/registries.yaml}: which endpoints serve an image registry (k3s documentation, "Private
- * Registry Configuration").
+ * The file {@code /etc/rancher/k3s/registries.yaml}, which lists the mirror endpoints of image registries (k3s
+ * documentation, "Private Registry Configuration").
  */
 public final class RegistriesFile {
-    static final String MARK = "# Written by Hearth: mirrors of image registries";
+    static final String HEADER = "# Written by Hearth: mirrors of image registries";
     private static final Pattern MIRROR = Pattern.compile("  \"([^\"]+)\":\\n    endpoint: \\[(.*)]\\n");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]+)\"");
 
     private RegistriesFile() {}
 
-    /** @param registries host to endpoints; checked before: no quotes, no control characters */
+    /**
+     * Returns the file content.
+     *
+     * @param registries the endpoints by registry host, already validated to contain no quotes or control characters
+     */
     public static Secret render(SortedMap<String, List<String>> registries) {
         String mirrors = registries.entrySet().stream()
                 .map(entry -> "  \"" + entry.getKey() + "\":\n    endpoint: ["
@@ -29,11 +33,11 @@ public final class RegistriesFile {
                                 .collect(Collectors.joining(", "))
                         + "]\n")
                 .collect(Collectors.joining());
-        return Secret.of(MARK + "\nmirrors:" + (mirrors.isEmpty() ? " {}\n" : "\n" + mirrors));
+        return Secret.of(HEADER + "\nmirrors:" + (mirrors.isEmpty() ? " {}\n" : "\n" + mirrors));
     }
 
-    /** What a file of {@link #render} says; empty for any other. */
-    public static Optional<SortedMap<String, List<String>>> read(String text) {
+    /** Parses the output of {@link #render}. Returns empty for any other file. */
+    public static Optional<SortedMap<String, List<String>>> parse(String text) {
         SortedMap<String, List<String>> registries = new TreeMap<>();
         MIRROR.matcher(text)
                 .results()
@@ -47,7 +51,7 @@ public final class RegistriesFile {
                 .filter(found -> render(found).revealText().equals(text));
     }
 
-    public static boolean ours(String text) {
-        return text.startsWith(MARK);
+    public static boolean isWrittenByHearth(String text) {
+        return text.startsWith(HEADER);
     }
 }

@@ -8,24 +8,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a Hearth leaves on a server while it changes the cluster, so that another one waits.
+ * The lock that Hearth keeps on a server while it changes the cluster, so that another instance waits.
  *
- * @param id of the run
- * @param owner {@code user@computer}, for people
- * @param desk id of the computer's Hearth, kept there
- * @param process its process id on that computer
- * @param since when the run took it, by that computer's clock
+ * @param id the id of the run
+ * @param owner {@code user@computer}, for display
+ * @param installationId the id of the Hearth installation, stored on its computer
+ * @param processId the process ID on that computer
+ * @param acquiredAt when the run acquired the lock, by that computer's clock
  */
-public record RunLock(String id, String owner, String desk, long process, Instant since) {
-    /** On a file system that is gone with the power, as are those who would ask. */
+public record RunLock(String id, String owner, String installationId, long processId, Instant acquiredAt) {
+    /** The lock file is on a tmpfs and disappears when the server loses power, as do the connections of its users. */
     public static final String PATH = "/run/hearth/run.lock";
 
     String text() {
         return "id=%s\nowner=%s\ndesk=%s\nprocess=%d\nsince=%s\n"
-                .formatted(id, owner.replaceAll("\\p{Cntrl}", " "), desk, process, since);
+                .formatted(id, owner.replaceAll("\\p{Cntrl}", " "), installationId, processId, acquiredAt);
     }
 
-    /** Empty when it is not one of ours, or not whole. */
+    /** Parses a lock file. Returns empty if it is incomplete or not written by Hearth. */
     static Optional<RunLock> parse(String text) {
         Map<String, String> values = new HashMap<>();
         text.lines()

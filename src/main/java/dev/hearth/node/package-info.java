@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What Hearth says to a Linux node and how it reads the answers: commands by name, the survey script and its strict
- * parser. Practice answers the same commands.
+ * The named shell commands and scripts that Hearth runs on Linux nodes, and strict parsers for their output. The
+ * simulator implements the same commands.
  */
 @NullMarked
 package dev.hearth.node;

@@ -2,7 +2,7 @@
 package dev.hearth.port;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.LastLook;
+import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -12,86 +12,106 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What Hearth keeps on the desktop of each cluster and draft: a folder each, files 0600, replaced atomically. */
+/**
+ * The local storage for clusters and drafts. Each has its own folder, whose files have mode 0600 and are replaced
+ * atomically.
+ */
 public interface ClusterStore {
+    /** Returns all drafts and clusters, newest first. Unreadable ones are set aside and reported instead of listed. */
+    List<StoredCluster> list() throws ProblemException;
+
     /**
-     * The drafts and clusters there are, the newest first; what cannot be read is set aside and reported, not listed.
+     * Returns the problems with files that could not be read since Hearth started and were set aside (STORE_CORRUPT) or
+     * left untouched (STORE_NEWER).
      */
-    List<Saved> list() throws ProblemException;
+    List<Problem> loadProblems();
 
-    /** What could not be read since Hearth runs and was set aside (STORE_CORRUPT) or left alone (STORE_NEWER). */
-    List<Problem> unread();
-
-    /** @throws ProblemException STORE_MISSING, STORE_CORRUPT (it is set aside), STORE_NEWER */
+    /**
+     * Loads a draft.
+     *
+     * @throws ProblemException STORE_MISSING, STORE_CORRUPT (the file is set aside), STORE_NEWER
+     */
     ClusterDraft load(String name) throws ProblemException;
 
     /**
-     * Saves under the draft's name, over what was saved there; an empty name is the one unnamed draft. Blanks around a
-     * name do not count.
+     * Saves a draft under its name, overwriting any previous version. An empty name denotes the single unnamed draft,
+     * and surrounding whitespace is ignored.
      */
     void save(ClusterDraft draft) throws ProblemException;
 
     /**
-     * Saves a draft that is new here.
+     * Saves a new draft.
      *
-     * @throws ProblemException STORE_NAME_TAKEN when a draft is kept under its name; nothing is touched then
+     * @throws ProblemException STORE_NAME_TAKEN if the name is in use; nothing is changed in that case
      */
     void create(ClusterDraft draft) throws ProblemException;
 
     /**
-     * Saves a draft under its new name; the old name is free then, and whatever was in its folder has come along.
+     * Saves a draft under its new name, moving the content of its folder and freeing the old name.
      *
-     * @param from what it was saved under so far
-     * @throws ProblemException STORE_NAME_TAKEN when anything is kept under its new name; CLUSTER_NAME_FIXED when a run
-     *     was begun under the old one, because nodes and kubeconfigs know the cluster by it; STORE_MISSING. Nothing is
-     *     touched then.
+     * @param oldName the name under which it was saved before
+     * @throws ProblemException STORE_NAME_TAKEN if the new name is in use; CLUSTER_NAME_FIXED if a run was started
+     *     under the old name, because nodes and kubeconfigs refer to it; STORE_MISSING. Nothing is changed in these
+     *     cases.
      */
-    void rename(String from, ClusterDraft draft) throws ProblemException;
+    void rename(String oldName, ClusterDraft draft) throws ProblemException;
 
-    /** @throws ProblemException CLUSTER_ALREADY_HERE when something is kept under that name */
-    default void requireFree(String name) throws ProblemException {
-        if (list().stream().anyMatch(saved -> saved.name().strip().equals(name.strip()))) {
+    /**
+     * Checks that a name is unused.
+     *
+     * @throws ProblemException CLUSTER_ALREADY_HERE if it is in use
+     */
+    default void requireNameAvailable(String name) throws ProblemException {
+        if (list().stream().anyMatch(stored -> stored.name().strip().equals(name.strip()))) {
             throw Problem.blocking(ProblemCode.CLUSTER_ALREADY_HERE, Map.of("found", name.strip()))
                     .asException();
         }
     }
 
     /**
-     * Saves a cluster that was not made here: by other hands, or on another computer.
+     * Saves a cluster that was created without Hearth or on another computer.
      *
-     * @param stood when it was known to stand; empty while its plan is not complete
-     * @throws ProblemException CLUSTER_ALREADY_HERE; nothing is touched then
+     * @param builtAt when the cluster was known to exist; empty while its plan is incomplete
+     * @throws ProblemException CLUSTER_ALREADY_HERE; nothing is changed in that case
      */
-    default void arrive(ClusterDraft draft, Optional<Instant> stood) throws ProblemException {
-        requireFree(draft.name());
+    default void importCluster(ClusterDraft draft, Optional<Instant> builtAt) throws ProblemException {
+        requireNameAvailable(draft.name());
         create(draft);
-        if (stood.isPresent()) {
-            built(draft.name(), stood.get());
+        if (builtAt.isPresent()) {
+            markBuilt(draft.name(), builtAt.get());
         }
     }
 
-    /** Notes that a run ended ready. */
-    void built(String name, Instant at) throws ProblemException;
+    /** Records that a run succeeded. */
+    void markBuilt(String name, Instant at) throws ProblemException;
 
     /**
-     * Notes how a cluster that was built was found; of any other nothing is kept. No look fails for what cannot be
-     * written.
+     * Records a health check of a built cluster, and ignores any other. Write errors are ignored so that they do not
+     * fail the check.
      */
-    void looked(String name, LastLook look);
+    void recordHealthCheck(String name, LastHealthCheck healthCheck);
 
-    /** Notes that the cluster is gone: it stands no more, however often it was built. */
-    void removed(String name) throws ProblemException;
+    /** Records that the cluster was torn down, regardless of earlier builds. */
+    void markRemoved(String name) throws ProblemException;
 
-    /** The folder of a cluster (journals, kubeconfig, lock.yaml), made when missing. */
+    /** Returns the folder of a cluster (journals, kubeconfig, lock.yaml), creating it if necessary. */
     Path folder(String name) throws ProblemException;
 
     /**
-     * @param builtAt end of the last run that ended ready
-     * @param looked how it was since then; empty when nobody has looked
+     * A summary of a stored draft or cluster.
+     *
+     * @param builtAt the end of the last successful run
+     * @param lastHealthCheck the last health check since then; empty if there was none
      */
-    record Saved(String name, Instant savedAt, Optional<Instant> builtAt, int nodes, Optional<LastLook> looked) {
-        public Saved {
-            looked = looked.filter(look -> builtAt.filter(look.at()::isBefore).isEmpty());
+    record StoredCluster(
+            String name,
+            Instant savedAt,
+            Optional<Instant> builtAt,
+            int nodeCount,
+            Optional<LastHealthCheck> lastHealthCheck) {
+        public StoredCluster {
+            lastHealthCheck = lastHealthCheck.filter(healthCheck ->
+                    builtAt.filter(healthCheck.checkedAt()::isBefore).isEmpty());
         }
     }
 }

@@ -2,12 +2,12 @@
 package dev.hearth.port;
 
 /**
- * What a command said.
+ * The exit code and output of a command.
  *
- * @param exitCode 0 to 255; a lost connection is an exception and never a code
+ * @param exitCode 0 to 255; a lost connection is reported as an exception, never as an exit code
  */
 public record CommandResult(int exitCode, String stdout, String stderr) {
-    public boolean ok() {
+    public boolean isSuccess() {
         return exitCode == 0;
     }
 }

@@ -4,37 +4,41 @@ package dev.hearth.port;
 import java.util.Optional;
 
 /**
- * What the user's desktop does for a program that works while nobody looks at it. May take a second; quiet where a
- * desktop has no such thing.
+ * The desktop environment's services for unattended operations. Calls may take a second, and do nothing if the desktop
+ * lacks the feature.
  */
 public interface DesktopSession {
     /**
-     * Keeps the computer from falling asleep until it is closed, or until this program has ended in whatever way.
+     * Prevents the computer from sleeping until the result is closed or this process exits for any reason.
      *
-     * @param why is shown by desktops that list who keeps them awake
-     * @return empty where nothing can do that
+     * @param reason shown by desktops that list sleep inhibitors
+     * @return empty if sleep cannot be inhibited
      */
-    Optional<Awake> stayAwake(String why);
+    Optional<SleepInhibition> inhibitSleep(String reason);
 
-    /** @return whether the user was told */
-    boolean announce(String title, String text);
+    /**
+     * Shows a desktop notification.
+     *
+     * @return whether it was shown
+     */
+    boolean showNotification(String title, String text);
 
-    /** A computer that stays awake. */
-    interface Awake extends AutoCloseable {
+    /** An active sleep inhibition, which ends when it is closed. */
+    interface SleepInhibition extends AutoCloseable {
         @Override
         void close();
     }
 
-    /** Where there is no desktop. */
+    /** Returns an implementation for systems without a desktop environment. */
     static DesktopSession none() {
         return new DesktopSession() {
             @Override
-            public Optional<Awake> stayAwake(String why) {
+            public Optional<SleepInhibition> inhibitSleep(String reason) {
                 return Optional.empty();
             }
 
             @Override
-            public boolean announce(String title, String text) {
+            public boolean showNotification(String title, String text) {
                 return false;
             }
         };

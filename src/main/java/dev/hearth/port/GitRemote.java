@@ -10,63 +10,63 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One repository. Every call fails with a problem: GIT_UNREACHABLE, GIT_REFUSED (key or token), GIT_MISSING,
- * GIT_HOST_KEY_UNKNOWN, GIT_HOST_KEY_CHANGED, GIT_READ_ONLY, GIT_MOVED (somebody pushed meanwhile; Retry.SOON).
+ * A Git repository. Any call may fail with GIT_UNREACHABLE, GIT_REFUSED (key or token rejected), GIT_MISSING,
+ * GIT_HOST_KEY_UNKNOWN, GIT_HOST_KEY_CHANGED, GIT_READ_ONLY or GIT_MOVED (a concurrent push; transient).
  */
 public interface GitRemote extends AutoCloseable {
-    /** The branches with their commits; empty for a repository without any. */
+    /** Returns the commit of each branch. The map is empty if the repository has no branches. */
     SortedMap<String, String> heads() throws ProblemException, InterruptedException;
 
     /**
-     * The files of a branch by their paths, as texts in UTF-8, empty ones for what is too long for an object; none when
-     * there is no such branch.
+     * Returns the files of a branch by path, as UTF-8 text. A file that is too large to be a Kubernetes object has
+     * empty content. The map is empty if the branch does not exist.
      */
     SortedMap<String, String> files(String branch) throws ProblemException, InterruptedException;
 
     /**
-     * Both at the same moment.
+     * A consistent view of the branches and of one branch's files.
      *
-     * @param heads as {@link #heads} has them
-     * @param files of the branch that was asked for, as {@link #files} has them
+     * @param heads as returned by {@link #heads}
+     * @param files the files of the requested branch, as returned by {@link #files}
      */
-    record Sight(SortedMap<String, String> heads, SortedMap<String, String> files) {}
+    record BranchSnapshot(SortedMap<String, String> heads, SortedMap<String, String> files) {}
 
-    /** The branches, and the files of one of them; a server is asked once where that can be. */
-    default Sight look(String branch) throws ProblemException, InterruptedException {
-        return new Sight(heads(), files(branch));
+    /** Returns the branches and the files of one of them, with a single request where possible. */
+    default BranchSnapshot snapshot(String branch) throws ProblemException, InterruptedException {
+        return new BranchSnapshot(heads(), files(branch));
     }
 
-    /** Fails where the server says beforehand that it takes no push; writes nothing. */
-    default void mayWrite() throws ProblemException, InterruptedException {}
+    /** Fails if the server indicates in advance that it rejects pushes. It writes nothing. */
+    default void checkWriteAccess() throws ProblemException, InterruptedException {}
 
-    /** The files that a branch has at first when {@link #commit} makes it beside others. */
-    default SortedMap<String, String> beginning() throws ProblemException, InterruptedException {
+    /** Returns the files that a new branch starts with when {@link #commit} creates it next to existing branches. */
+    default SortedMap<String, String> initialFiles() throws ProblemException, InterruptedException {
         return new TreeMap<>();
     }
 
     /**
-     * One commit on a branch, made when missing; never by force. What is already so makes no commit.
+     * Pushes one commit to a branch, creating the branch if necessary. It never force-pushes, and makes no commit if
+     * nothing changes.
      *
-     * @param put paths and contents to write
-     * @param remove paths to remove
-     * @return the commit that the branch is at
+     * @param filesToWrite the contents to write, by path
+     * @param filesToRemove the paths to delete
+     * @return the resulting head commit of the branch
      */
-    String commit(String branch, Map<String, String> put, List<String> remove, String message)
+    String commit(String branch, Map<String, String> filesToWrite, List<String> filesToRemove, String message)
             throws ProblemException, InterruptedException;
 
     /**
-     * The public half of the key, for pasting at the host, as {@code ssh-ed25519 AAAA... hearth home}; empty with
-     * tokens and folders.
+     * Returns the public key to register at the Git host, such as {@code ssh-ed25519 AAAA... hearth home}. It is empty
+     * for tokens and folders.
      */
     Optional<String> publicKey() throws ProblemException;
 
     /**
-     * What Argo CD needs to read it, as the data of its repository Secret: url, type, sshPrivateKey or username and
-     * password.
+     * Returns the data of Argo CD's repository Secret: url, type, and either sshPrivateKey or username and password.
      */
     Map<String, Secret> readCredential() throws ProblemException;
 
-    /** The host's key in known_hosts form as it was pinned; empty when it is not spoken to over SSH. */
+    /** Returns the pinned host key in known_hosts format, or empty if SSH is not used. */
     Optional<String> hostKey() throws ProblemException;
 
     @Override

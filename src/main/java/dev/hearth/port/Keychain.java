@@ -8,33 +8,34 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The keychain of this computer's system, as far as the user wants it for a cluster: one entry for each. It may ask the
- * user to unlock it, so everything but {@link #keeps} may take a minute.
+ * The operating system's keychain, with one entry for each cluster that the user enabled it for. It may prompt the user
+ * to unlock it, so every method except {@link #isEnabledFor} may block for a minute.
  */
 public interface Keychain {
-    /** Whether the user wants this cluster's passwords kept; never asks the keychain itself. */
-    boolean keeps(String cluster) throws ProblemException;
+    /** Returns whether the user wants this cluster's secrets stored. It never accesses the keychain. */
+    boolean isEnabledFor(String cluster) throws ProblemException;
 
     /**
-     * @return what is kept; empty where nothing is wanted
-     * @throws ProblemException KEYCHAIN_MISSING when this computer has none, KEYCHAIN_SILENT when it does not give the
-     *     entry
+     * Reads a cluster's secrets.
+     *
+     * @return the stored secrets; empty if storage is not enabled
+     * @throws ProblemException KEYCHAIN_MISSING if this computer has no keychain, KEYCHAIN_SILENT if it does not return
+     *     the entry
      */
     Optional<Map<SecretRef, Secret>> read(String cluster) throws ProblemException, InterruptedException;
 
     /**
-     * Keeps these, and nothing that was kept before.
+     * Replaces the cluster's stored secrets.
      *
-     * @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT; STORE_UNWRITABLE when it cannot be noted that they
-     *     are kept
+     * @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT; STORE_UNWRITABLE if the setting cannot be saved
      */
-    void keep(String cluster, Map<SecretRef, Secret> secrets) throws ProblemException, InterruptedException;
+    void store(String cluster, Map<SecretRef, Secret> secrets) throws ProblemException, InterruptedException;
 
     /**
-     * Removes the entry; nothing happens where there is none.
+     * Removes the cluster's entry, if there is one.
      *
-     * @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT; nothing is wanted any more all the same, but the
-     *     entry may be there
+     * @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT; storage is disabled regardless, but the entry may
+     *     remain
      */
     void remove(String cluster) throws ProblemException, InterruptedException;
 }

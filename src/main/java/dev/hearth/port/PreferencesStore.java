@@ -6,20 +6,25 @@ import dev.hearth.domain.problem.ProblemException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Keeps the preferences of this user on this computer. */
+/** Stores the preferences of this user on this computer. */
 public interface PreferencesStore {
     /**
-     * What was kept; the usual ones where nothing was.
+     * The stored preferences, or the defaults if there are none.
      *
-     * @param problem why what is there was not read; the usual ones hold then, and it is not overwritten
+     * @param problem why the existing file could not be read; the defaults then apply, and the file is not overwritten
      */
-    record Read(Preferences preferences, Optional<Problem> problem) {}
+    record ReadResult(UserPreferences preferences, Optional<Problem> problem) {}
 
-    Read read();
+    ReadResult read();
 
-    /** @throws ProblemException STORE_UNWRITABLE; why what is there cannot be read, and so is not replaced */
-    void save(Preferences preferences) throws ProblemException;
+    /**
+     * Saves the preferences.
+     *
+     * @throws ProblemException STORE_UNWRITABLE, or the reason why the existing file cannot be read and is therefore
+     *     not replaced
+     */
+    void save(UserPreferences preferences) throws ProblemException;
 
-    /** Where clusters are kept while the user wants nothing else. */
-    Path usualData();
+    /** Returns the default directory in which clusters are stored. */
+    Path defaultDataDirectory();
 }

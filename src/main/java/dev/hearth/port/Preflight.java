@@ -2,10 +2,10 @@
 package dev.hearth.port;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.Decisions;
-import dev.hearth.domain.cluster.Mend;
-import dev.hearth.domain.net.Ipv4;
-import dev.hearth.domain.net.Occupancy;
+import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.domain.problem.Problem;
 import java.time.Instant;
 import java.util.List;
@@ -14,66 +14,71 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Looks at every node before anything is changed. */
+/** Runs read-only checks on every node before anything is changed. */
 public interface Preflight {
-    /** All nodes at once, one SSH round trip each; a node that cannot be reached is a finding, never an exception. */
+    /**
+     * Checks all nodes in parallel with one SSH round trip each. An unreachable node is a finding, never an exception.
+     */
     Report inspect(ClusterSpec spec) throws InterruptedException;
 
     /**
-     * @param at when it ended
-     * @param seen whom the nodes have seen on the LAN
-     * @param links from each node to each other; empty when there is only one
+     * The result of the preflight checks.
+     *
+     * @param finishedAt when the checks finished
+     * @param scanResult the devices that the nodes discovered on the LAN
+     * @param links the connectivity from each node to every other; empty for a single node
      */
-    record Report(Instant at, List<Finding> findings, Occupancy seen, List<Link> links) {
+    record Report(Instant finishedAt, List<Finding> findings, NetworkScanResult scanResult, List<NodeLink> links) {
         public Report {
             findings = List.copyOf(findings);
             links = List.copyOf(links);
         }
 
-        public Report(Instant at, List<Finding> findings) {
-            this(at, findings, Occupancy.NONE, List.of());
+        public Report(Instant finishedAt, List<Finding> findings) {
+            this(finishedAt, findings, NetworkScanResult.NONE, List.of());
         }
 
-        /** With other findings. */
-        public Report with(List<Finding> others) {
-            return new Report(at, others, seen, links);
+        /** Returns a copy with different findings. */
+        public Report withFindings(List<Finding> replacement) {
+            return new Report(finishedAt, replacement, scanResult, links);
         }
 
         /**
-         * What concerns a newcomer: the cluster, itself, and the ways to it, which are found by whoever takes them. The
-         * others were looked at when they were built, and have to be got into.
+         * Returns the findings that matter when adding a node: those about the cluster, the node itself, and the
+         * connections to it, which the source nodes report. The other nodes were checked when they were built, so only
+         * their SSH access matters.
          */
-        public List<Finding> about(String newcomer) {
+        public List<Finding> findingsAbout(String newNode) {
             return findings.stream()
                     .filter(finding -> finding.node().isEmpty()
-                            || finding.node().equals(newcomer)
-                            || finding.names(newcomer)
+                            || finding.node().equals(newNode)
+                            || finding.reportsUnreachable(newNode)
                             || (finding.check().equals("ssh") && finding.status() == Status.BLOCKING))
                     .toList();
         }
 
         /**
-         * Findings that stop the build: blocking ones, and should-fix ones that are not accepted; but none that Hearth
-         * is to put right.
+         * Returns the findings that block the build: blocking ones and unaccepted should-fix ones, except those
+         * selected for remediation.
          */
-        public List<Finding> open(Decisions decisions) {
+        public List<Finding> unresolved(PreflightDecisions decisions) {
             return findings.stream()
-                    .filter(finding -> !finding.mended(decisions))
+                    .filter(finding -> !finding.isRemediationSelected(decisions))
                     .filter(finding -> finding.status() == Status.BLOCKING
-                            || (finding.status() == Status.SHOULD_FIX && !finding.accepted(decisions)))
+                            || (finding.status() == Status.SHOULD_FIX && !finding.isAccepted(decisions)))
                     .toList();
         }
     }
 
     /**
-     * What one check found on one node.
+     * The result of one check on one node.
      *
-     * @param check as in the catalogue: {@code res.mem}; text key {@code check.*}
-     * @param node the node's name; empty when it concerns the cluster
-     * @param found facts, as {@code 3.8 GiB}
-     * @param problem null when the status is OK or NOT_CHECKED
-     * @param offers all of which together put it right; empty when Hearth cannot
-     * @param busy planned addresses that somebody has, when it is about these
+     * @param check the check's id, such as {@code res.mem}; its text key is under {@code check.*}
+     * @param node the node's name; empty for a cluster-wide check
+     * @param found the observed value, such as {@code 3.8 GiB}
+     * @param problem null if the status is OK or NOT_CHECKED
+     * @param offers the remediations that together fix it; empty if Hearth cannot fix it
+     * @param occupiedAddresses the planned IPs that are already in use, if the check is about those
      */
     record Finding(
             String check,
@@ -81,94 +86,98 @@ public interface Preflight {
             Status status,
             String found,
             @Nullable Problem problem,
-            List<Offer> offers,
-            List<Ipv4> busy) {
-        private static final Set<String> WAYS = Set.of("net.mesh", "net.mesh.ports", "net.mtu.path");
+            List<RemediationOffer> offers,
+            List<Ipv4> occupiedAddresses) {
+        private static final Set<String> CONNECTIVITY_CHECKS = Set.of("net.mesh", "net.mesh.ports", "net.mtu.path");
 
         public Finding {
             offers = List.copyOf(offers);
-            busy = List.copyOf(busy);
+            occupiedAddresses = List.copyOf(occupiedAddresses);
         }
 
         public Finding(String check, String node, Status status, String found, @Nullable Problem problem) {
             this(check, node, status, found, problem, List.of(), List.of());
         }
 
-        public Finding with(List<Offer> others) {
-            return new Finding(check, node, status, found, problem, others, busy);
+        public Finding withOffers(List<RemediationOffer> replacement) {
+            return new Finding(check, node, status, found, problem, replacement, occupiedAddresses);
         }
 
         /**
-         * Whether it is of the way to that node: such a finding lists nodes that are not reached, each with what did
-         * not get there.
+         * Returns whether this is a connectivity finding that lists the given node. Such a finding lists the
+         * unreachable nodes, each with what failed to reach it.
          */
-        boolean names(String other) {
-            return WAYS.contains(check) && Stream.of(found.split(", ")).anyMatch(part -> part.startsWith(other + " "));
+        boolean reportsUnreachable(String other) {
+            return CONNECTIVITY_CHECKS.contains(check)
+                    && Stream.of(found.split(", ")).anyMatch(part -> part.startsWith(other + " "));
         }
 
-        /** Whether it is decided that Hearth puts it right. */
-        public boolean mended(Decisions decisions) {
-            return !offers.isEmpty() && offers.stream().map(Offer::id).allMatch(decisions.mended()::contains);
+        /** Returns whether the user selected all remediations for this finding. */
+        public boolean isRemediationSelected(PreflightDecisions decisions) {
+            return !offers.isEmpty()
+                    && offers.stream().map(RemediationOffer::id).allMatch(decisions.remediations()::contains);
         }
 
-        /** {@code node1/res.mem}, or {@code cluster/ip.vip.free}. */
+        /** Returns an id such as {@code node1/res.mem} or {@code cluster/ip.vip.free}. */
         public String id() {
             return (node.isEmpty() ? "cluster" : node) + "/" + check;
         }
 
         /**
-         * What the user accepts when they accept it: itself, or each machine at a planned address, which the network
-         * map asks about too.
+         * Returns the ids that are recorded when the user accepts this finding: its own, or one per device at a planned
+         * IP, which the address map also asks about.
          */
-        public List<String> accepts() {
-            return busy.isEmpty()
+        public List<String> acceptanceIds() {
+            return occupiedAddresses.isEmpty()
                     ? List.of(id())
-                    : busy.stream().map(Decisions::own).toList();
+                    : occupiedAddresses.stream()
+                            .map(PreflightDecisions::knownDeviceId)
+                            .toList();
         }
 
-        public boolean accepted(Decisions decisions) {
-            return decisions.accepted().containsAll(accepts());
+        public boolean isAccepted(PreflightDecisions decisions) {
+            return decisions.accepted().containsAll(acceptanceIds());
         }
     }
 
     /**
-     * What Hearth can do about a finding, when it is asked to.
+     * A remediation that Hearth can apply on request.
      *
-     * @param node where it is done, which may be another node than the one that suffers
-     * @param lines what would be run or written there, as people read it
+     * @param node the node to change, which may differ from the affected node
+     * @param commands readable descriptions of the commands and file changes
      */
-    record Offer(Mend mend, String node, List<String> lines) {
-        public Offer {
-            lines = List.copyOf(lines);
+    record RemediationOffer(Remediation remediation, String node, List<String> commands) {
+        public RemediationOffer {
+            commands = List.copyOf(commands);
         }
 
         public String id() {
-            return mend.id(node);
+            return remediation.id(node);
         }
     }
 
     /**
-     * How one node reaches another.
+     * The connectivity from one node to another.
      *
-     * @param rttMillis of a few pings, on average; empty when none came back or nobody asked
-     * @param lostPercent of these pings, 0 to 100
-     * @param mtu bytes of the largest packet that the interface sends; empty when it was not tried
-     * @param whole whether such a packet arrived
-     * @param open ports that answered, as {@code 6443/tcp}
-     * @param shut ports that are needed and did not
+     * @param rttMillis the average of a few pings; empty if none returned or none was sent
+     * @param lostPercent the packet loss of those pings, 0 to 100
+     * @param mtu the interface's MTU in bytes; empty if it was not tested
+     * @param mtuOk whether a packet of that size arrived
+     * @param openPorts the reachable ports, such as {@code 6443/tcp}
+     * @param blockedPorts the required ports that were not reachable
      */
-    record Link(
+    record NodeLink(
             String from,
             String to,
             Optional<Double> rttMillis,
             Optional<Integer> lostPercent,
             Optional<Integer> mtu,
-            boolean whole,
-            List<String> open,
-            List<String> shut) {
-        public Link {
-            open = List.copyOf(open);
-            shut = List.copyOf(shut);
+            boolean mtuOk,
+            List<String> openPorts,
+            List<String> blockedPorts) {
+        public NodeLink {
+            openPorts = List.copyOf(openPorts);
+            blockedPorts = List.copyOf(blockedPorts);
         }
     }
 
@@ -177,7 +186,7 @@ public interface Preflight {
         INFO,
         SHOULD_FIX,
         BLOCKING,
-        /** It could not be looked at, because something before it failed: not the same as failed. */
+        /** The check was skipped because a prerequisite failed. This is not the same as failing. */
         NOT_CHECKED
     }
 }

@@ -8,59 +8,63 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command for a machine: words, never a line. The adapter quotes each word; a script is a constant of ours that gets
- * what varies as its arguments $1, $2 ... . Words are logged, so no secret is ever one of them: secrets go by
- * {@code input}.
+ * A command to run on a machine, as an argument list rather than a command line. The adapter quotes each argument, and
+ * a script is a constant that receives variable data as $1, $2 and so on. Arguments are logged, so secrets must be
+ * passed through {@code input}.
  *
- * @param name what it is to people, logs and the practice homelab, in kebab-case: {@code survey}, {@code start-k3s}
- * @param words the program and its arguments; for a script {@code sh -c SCRIPT hearth ARGUMENT...}
- * @param root whether it runs as root (through sudo when the user is not)
- * @param input for its standard input, after sudo's password; null for none. Never logged
- * @param timeout after which it is ended
+ * @param name the kebab-case name used in messages, logs and the simulator, such as {@code survey} or {@code start-k3s}
+ * @param argv the program and its arguments; for a script, {@code sh -c SCRIPT hearth ARGUMENT...}
+ * @param runAsRoot whether it runs as root, through sudo if the user is not root
+ * @param input the standard input, sent after the sudo password and never logged; null for none
+ * @param timeout the time after which it is terminated
  */
 public record RemoteCommand(
         String name,
-        List<String> words,
-        boolean root,
+        List<String> argv,
+        boolean runAsRoot,
         @Nullable Secret input,
         Duration timeout) {
-    private static final Duration USUAL = Duration.ofSeconds(60);
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
     public RemoteCommand {
-        words = List.copyOf(words);
+        argv = List.copyOf(argv);
     }
 
-    public static RemoteCommand of(String name, String... words) {
-        return new RemoteCommand(name, List.of(words), false, null, USUAL);
+    public static RemoteCommand of(String name, String... argv) {
+        return new RemoteCommand(name, List.of(argv), false, null, DEFAULT_TIMEOUT);
     }
 
-    /** @param script POSIX sh; its arguments are $1, $2 ... */
+    /**
+     * Returns a command that runs a script.
+     *
+     * @param script POSIX sh that reads its arguments as $1, $2 and so on
+     */
     public static RemoteCommand script(String name, String script, String... arguments) {
-        List<String> words = new ArrayList<>(List.of("sh", "-c", script, "hearth"));
-        words.addAll(List.of(arguments));
-        return new RemoteCommand(name, words, false, null, USUAL);
+        List<String> argv = new ArrayList<>(List.of("sh", "-c", script, "hearth"));
+        argv.addAll(List.of(arguments));
+        return new RemoteCommand(name, argv, false, null, DEFAULT_TIMEOUT);
     }
 
     public RemoteCommand asRoot() {
-        return new RemoteCommand(name, words, true, input, timeout);
+        return new RemoteCommand(name, argv, true, input, timeout);
     }
 
-    public RemoteCommand withInput(Secret text) {
-        return new RemoteCommand(name, words, root, text, timeout);
+    public RemoteCommand withInput(Secret newInput) {
+        return new RemoteCommand(name, argv, runAsRoot, newInput, timeout);
     }
 
-    public RemoteCommand within(Duration limit) {
-        return new RemoteCommand(name, words, root, input, limit);
+    public RemoteCommand withTimeout(Duration newTimeout) {
+        return new RemoteCommand(name, argv, runAsRoot, input, newTimeout);
     }
 
-    /** The arguments of a script, or all words but the first. */
+    /** Returns the arguments of the script or program. */
     public List<String> arguments() {
         boolean script =
-                words.size() > 3 && words.get(0).equals("sh") && words.get(1).equals("-c");
-        return words.subList(script ? 4 : 1, words.size());
+                argv.size() > 3 && argv.get(0).equals("sh") && argv.get(1).equals("-c");
+        return argv.subList(script ? 4 : 1, argv.size());
     }
 
-    /** Without the input. */
+    /** Omits the input. */
     @Override
     public String toString() {
         return name + arguments();

@@ -6,32 +6,34 @@ import dev.hearth.domain.problem.ProblemException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** One Linux machine, over SSH. Safe for several threads. */
+/** A Linux machine that is accessed over SSH. Implementations are thread-safe. */
 public interface RemoteHost {
     SshAccess access();
 
     /**
-     * Runs a command to its end.
+     * Runs a command to completion.
      *
-     * @return its exit code and output, whatever the code is
-     * @throws ProblemException SSH_CONNECTION_LOST (Retry.SOON) when the end was not seen, COMMAND_TIMEOUT,
-     *     SUDO_PASSWORD_WRONG, SUDO_PASSWORD_MISSING, SUDO_NOT_ALLOWED
+     * @return its exit code and output, even if the code is not zero
+     * @throws ProblemException SSH_CONNECTION_LOST (transient) if the connection dropped before it ended,
+     *     COMMAND_TIMEOUT, SUDO_PASSWORD_WRONG, SUDO_PASSWORD_MISSING, SUDO_NOT_ALLOWED
      */
     CommandResult run(RemoteCommand command) throws ProblemException, InterruptedException;
 
     /**
-     * Says what will be asked soon, for whoever can ask it together with the next question. Nothing has to come of it.
+     * Announces commands that will be run soon, so that an implementation can batch them with the next one. This is
+     * only a hint.
      */
-    default void expect(List<RemoteCommand> questions) {}
+    default void prefetch(List<RemoteCommand> commands) {}
 
     /**
-     * Puts a file there: to a name beside it first, its SHA-256 compared on the machine, then renamed, as root.
+     * Uploads a file as root: it is written under a temporary name, verified against its SHA-256 on the machine, and
+     * renamed.
      *
-     * @param target absolute path; its folder is made (0755) when missing
-     * @param mode octal permissions as {@code 0755}
-     * @throws ProblemException DISK_FULL, UPLOAD_SOURCE_DAMAGED (the file here has not that sum), UPLOAD_CORRUPT
-     *     (Retry.SOON), SSH_CONNECTION_LOST ...
+     * @param target an absolute path; a missing directory is created with mode 0755
+     * @param mode octal permissions, such as {@code 0755}
+     * @throws ProblemException DISK_FULL, UPLOAD_SOURCE_DAMAGED (the local file does not match the checksum),
+     *     UPLOAD_CORRUPT (transient), SSH_CONNECTION_LOST and others
      */
-    void upload(Path source, String target, String mode, String sha256, Transfer transfer)
+    void upload(Path source, String target, String mode, String sha256, TransferListener listener)
             throws ProblemException, InterruptedException;
 }

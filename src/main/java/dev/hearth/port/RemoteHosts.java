@@ -7,53 +7,53 @@ import dev.hearth.domain.problem.ProblemException;
 import java.util.List;
 import java.util.Optional;
 
-/** The machines that Hearth speaks to. One connection a machine is kept and shared until {@link #close}. */
+/** Provides SSH connections. One connection per machine is kept and shared until {@link #close}. */
 public interface RemoteHosts extends AutoCloseable {
     /**
-     * Connects, or gives the connection that there is; a lost one is made again.
+     * Returns the existing connection or opens a new one. A lost connection is re-established.
      *
      * @throws ProblemException SSH_UNREACHABLE, SSH_REFUSED, SSH_HOST_KEY_UNKNOWN, SSH_HOST_KEY_CHANGED,
-     *     SSH_AUTH_FAILED, SSH_KEY_UNREADABLE, SSH_PASSPHRASE_WRONG ...
+     *     SSH_AUTH_FAILED, SSH_KEY_UNREADABLE, SSH_PASSPHRASE_WRONG and others
      */
     RemoteHost connect(SshAccess access) throws ProblemException, InterruptedException;
 
     /**
-     * Looks at a private key on this desktop without using it.
+     * Inspects a local private key without using it.
      *
-     * @return whether a passphrase locks it
-     * @throws ProblemException SSH_KEY_UNREADABLE, with what is wrong as {@code code}: {@code missing}, {@code denied},
-     *     {@code folder}, {@code empty}, {@code public}, {@code certificate}, {@code token} (a hardware token has it),
-     *     {@code lock} (locked in a way that Hearth cannot open), {@code dsa}, {@code format}; without one when the
-     *     disk fails
+     * @return whether it is protected by a passphrase
+     * @throws ProblemException SSH_KEY_UNREADABLE, with the cause as the argument {@code code}: {@code missing},
+     *     {@code denied}, {@code folder}, {@code empty}, {@code public}, {@code certificate}, {@code token} (stored on
+     *     a hardware token), {@code lock} (unsupported encryption), {@code dsa} or {@code format}; there is no code for
+     *     an I/O error
      */
-    boolean locked(SshAccess.Login.KeyFile key) throws ProblemException;
+    boolean isPassphraseProtected(SshAccess.Login.KeyFile key) throws ProblemException;
 
-    /** SSH_KEY_EXPOSED when others on this desktop may read that file. The key can be used nevertheless. */
-    default Optional<Problem> exposed(SshAccess.Login.KeyFile key) {
+    /** Returns SSH_KEY_EXPOSED if other local users can read the key file. The key can still be used. */
+    default Optional<Problem> checkKeyPermissions(SshAccess.Login.KeyFile key) {
         return Optional.empty();
     }
 
-    /** Asks a machine for its host key without logging in. */
-    HostKey hostKey(SshAccess access) throws ProblemException, InterruptedException;
+    /** Fetches a machine's host key without logging in. */
+    SshHostKey fetchHostKey(SshAccess access) throws ProblemException, InterruptedException;
 
-    /** Trusts this key for this machine from now on (OpenSSH's known_hosts format, Hearth's own file). */
-    void pin(SshAccess access, HostKey key) throws ProblemException;
+    /** Trusts the key for this machine from now on, by recording it in Hearth's own known_hosts file. */
+    void pin(SshAccess access, SshHostKey key) throws ProblemException;
 
-    /** Lines of known_hosts (sshd(8)) with the keys that are trusted for this machine; none where none is. */
-    default List<String> known(SshAccess access) throws ProblemException {
+    /** Returns the known_hosts lines (sshd(8)) of the keys trusted for this machine, if any. */
+    default List<String> knownHostsLines(SshAccess access) throws ProblemException {
         return List.of();
     }
 
-    /** Whether there is a connection that {@link #connect} would give, so that nobody is asked anything. */
-    default boolean connected(SshAccess access) {
+    /** Returns whether {@link #connect} would return an existing connection, without authenticating or prompting. */
+    default boolean isConnected(SshAccess access) {
         return false;
     }
 
     /**
-     * Whether a person waits for the answers, as at first. While nobody does, no machine is told a password again that
-     * it has refused: a look that repeats itself would lock the account.
+     * Sets whether a user is waiting for the results, which is the default. Otherwise a rejected password is not sent
+     * again, because periodic checks would lock the account.
      */
-    default void attended(boolean yes) {}
+    default void setInteractive(boolean interactive) {}
 
     @Override
     void close();

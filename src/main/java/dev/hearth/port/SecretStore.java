@@ -6,27 +6,30 @@ import dev.hearth.domain.secret.SecretRef;
 import java.util.Map;
 import java.util.Optional;
 
-/** Holds secrets for as long as Hearth runs. */
+/** Holds secrets for the lifetime of the process. */
 public interface SecretStore {
     Optional<Secret> find(SecretRef ref);
 
-    /** As {@link #find}, without what was recalled: what this day's user insists on. */
-    default Optional<Secret> typed(SecretRef ref) {
+    /** Works like {@link #find} but ignores restored secrets, returning only what the user provided in this session. */
+    default Optional<Secret> findEntered(SecretRef ref) {
         return find(ref);
     }
 
     void put(SecretRef ref, Secret secret);
 
-    /** Puts what was kept since another day: a cluster that has another one by now is right. */
-    default void recall(SecretRef ref, Secret secret) {
+    /**
+     * Stores a secret that was saved in an earlier session. If the cluster has a different value by now, the cluster's
+     * value wins.
+     */
+    default void restore(SecretRef ref, Secret secret) {
         put(ref, secret);
     }
 
-    void forget(SecretRef ref);
+    void remove(SecretRef ref);
 
-    /** All that was put and not forgotten. */
-    Map<SecretRef, Secret> given();
+    /** Returns all secrets that are currently stored. */
+    Map<SecretRef, Secret> snapshot();
 
-    /** A text without any value of this store. */
-    String masked(String text);
+    /** Returns the text with every secret in this store redacted. */
+    String mask(String text);
 }

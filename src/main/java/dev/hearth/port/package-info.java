@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What Hearth needs from the world, in the field's own terms. Each port has a real adapter and a practice one; a
- * contract test runs the same cases against both.
+ * The interfaces through which Hearth accesses external systems, and the value types in their signatures. Each port has
+ * a real adapter and a simulated one, and a contract test runs the same cases against both.
  */
 @NullMarked
 package dev.hearth.port;

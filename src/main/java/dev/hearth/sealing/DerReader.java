@@ -5,14 +5,11 @@ import java.math.BigInteger;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
-/**
- * Takes DER (ITU-T X.690) apart, one element after the other. What is not as it is asked for is an
- * IllegalArgumentException.
- */
+/** Reads DER (ITU-T X.690) elements in sequence. Unexpected input causes an IllegalArgumentException. */
 final class DerReader {
-    private static final int LONG = 0x80;
-    /** No certificate is longer than three octets can say. */
-    private static final int MOST_OCTETS = 3;
+    private static final int LONG_FORM = 0x80;
+    /** Three length octets are enough for any certificate. */
+    private static final int MAX_LENGTH_OCTETS = 3;
 
     private final ByteBuffer bytes;
 
@@ -20,18 +17,18 @@ final class DerReader {
         this.bytes = ByteBuffer.wrap(bytes);
     }
 
-    boolean is(int tag) {
+    boolean nextTagIs(int tag) {
         return bytes.hasRemaining() && (bytes.get(bytes.position()) & 0xff) == tag;
     }
 
-    /** The next element's content. */
-    byte[] content(int tag) {
-        if (!is(tag)) {
+    /** Returns the content of the next element. */
+    byte[] readContent(int tag) {
+        if (!nextTagIs(tag)) {
             throw new IllegalArgumentException("no element %02x at %d".formatted(tag, bytes.position()));
         }
         try {
             bytes.get();
-            byte[] content = new byte[length()];
+            byte[] content = new byte[readLength()];
             bytes.get(content);
             return content;
         } catch (BufferUnderflowException e) {
@@ -39,31 +36,31 @@ final class DerReader {
         }
     }
 
-    /** The next element's content, to be taken apart in turn. */
-    DerReader inside(int tag) {
-        return new DerReader(content(tag));
+    /** Returns a reader for the content of the next element. */
+    DerReader readNested(int tag) {
+        return new DerReader(readContent(tag));
     }
 
-    /** The next element as it stands. */
-    byte[] whole(int tag) {
-        return Der.tag(tag, content(tag));
+    /** Returns the next element, including its tag and length. */
+    byte[] readElement(int tag) {
+        return DerEncoder.encode(tag, readContent(tag));
     }
 
-    private int length() {
+    private int readLength() {
         int first = bytes.get() & 0xff;
-        if (first < LONG) {
+        if (first < LONG_FORM) {
             return first;
         }
-        int octets = first - LONG;
-        if (octets == 0 || octets > MOST_OCTETS) {
+        int octets = first - LONG_FORM;
+        if (octets == 0 || octets > MAX_LENGTH_OCTETS) {
             throw new IllegalArgumentException("a length of " + octets + " octets");
         }
         byte[] length = new byte[octets];
         bytes.get(length);
-        int found = new BigInteger(1, length).intValueExact();
-        if (found > bytes.remaining()) {
+        int value = new BigInteger(1, length).intValueExact();
+        if (value > bytes.remaining()) {
             throw new IllegalArgumentException("cut off");
         }
-        return found;
+        return value;
     }
 }

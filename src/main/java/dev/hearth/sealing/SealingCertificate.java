@@ -20,45 +20,49 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * The public half of a sealing key: enough to seal, of no use to unseal. It is taken apart by hand (RFC 5280, 4.1),
- * because the controller's own certificates name nobody, and Java refuses one without an issuer.
+ * The certificate of a sealing key, which can seal values but not unseal them. It is parsed manually (RFC 5280, 4.1),
+ * because the controller's certificates have no issuer and Java rejects those.
  */
 public final class SealingCertificate {
     private static final int SEQUENCE = 0x30;
     private static final int INTEGER = 0x02;
     private static final int VERSION = 0xa0;
     private static final int UTC_TIME = 0x17;
-    private static final int TIME = 0x18;
+    private static final int GENERALIZED_TIME = 0x18;
     private final byte[] encoded;
     private final RSAPublicKey key;
-    private final Instant from;
-    private final Instant until;
+    private final Instant notBefore;
+    private final Instant notAfter;
 
-    private SealingCertificate(byte[] encoded, RSAPublicKey key, Instant from, Instant until) {
+    private SealingCertificate(byte[] encoded, RSAPublicKey key, Instant notBefore, Instant notAfter) {
         this.encoded = encoded;
         this.key = key;
-        this.from = from;
-        this.until = until;
+        this.notBefore = notBefore;
+        this.notAfter = notAfter;
     }
 
-    /** @throws IllegalArgumentException when this is not an RSA certificate in PEM */
+    /**
+     * Parses a certificate.
+     *
+     * @throws IllegalArgumentException if the text is not an RSA certificate in PEM format
+     */
     public static SealingCertificate parse(String pem) {
-        byte[] encoded = new DerReader(Pem.first(pem).content()).whole(SEQUENCE);
-        DerReader body = new DerReader(encoded).inside(SEQUENCE).inside(SEQUENCE);
-        if (body.is(VERSION)) {
-            body.content(VERSION);
+        byte[] encoded = new DerReader(PemBlock.parseFirst(pem).content()).readElement(SEQUENCE);
+        DerReader body = new DerReader(encoded).readNested(SEQUENCE).readNested(SEQUENCE);
+        if (body.nextTagIs(VERSION)) {
+            body.readContent(VERSION);
         }
-        body.content(INTEGER);
-        body.content(SEQUENCE);
-        body.content(SEQUENCE);
-        DerReader validity = body.inside(SEQUENCE);
-        Instant from = time(validity);
-        Instant until = time(validity);
-        body.content(SEQUENCE);
+        body.readContent(INTEGER);
+        body.readContent(SEQUENCE);
+        body.readContent(SEQUENCE);
+        DerReader validity = body.readNested(SEQUENCE);
+        Instant notBefore = readTime(validity);
+        Instant notAfter = readTime(validity);
+        body.readContent(SEQUENCE);
         try {
-            if (KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(body.whole(SEQUENCE)))
+            if (KeyFactory.getInstance("RSA").generatePublic(new X509EncodedKeySpec(body.readElement(SEQUENCE)))
                     instanceof RSAPublicKey key) {
-                return new SealingCertificate(encoded, key, from, until);
+                return new SealingCertificate(encoded, key, notBefore, notAfter);
             }
             throw new IllegalArgumentException("a certificate without an RSA key");
         } catch (GeneralSecurityException e) {
@@ -66,14 +70,14 @@ public final class SealingCertificate {
         }
     }
 
-    /** Two digits of a year are of 1950 to 2049 (RFC 5280, 4.1.2.5.1). */
-    private static Instant time(DerReader validity) {
+    /** Two-digit years are in the range 1950 to 2049 (RFC 5280, 4.1.2.5.1). */
+    private static Instant readTime(DerReader validity) {
         String text;
-        if (validity.is(UTC_TIME)) {
-            String digits = new String(validity.content(UTC_TIME), StandardCharsets.US_ASCII);
+        if (validity.nextTagIs(UTC_TIME)) {
+            String digits = new String(validity.readContent(UTC_TIME), StandardCharsets.US_ASCII);
             text = (digits.compareTo("50") < 0 ? "20" : "19") + digits;
         } else {
-            text = new String(validity.content(TIME), StandardCharsets.US_ASCII);
+            text = new String(validity.readContent(GENERALIZED_TIME), StandardCharsets.US_ASCII);
         }
         try {
             return LocalDateTime.parse(text, DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'", Locale.ROOT))
@@ -83,24 +87,25 @@ public final class SealingCertificate {
         }
     }
 
-    /** The value as it stands under {@code spec.encryptedData}; different each time. */
-    public String seal(Secret value, Scope scope, String namespace, String name) {
-        return Base64.getEncoder().encodeToString(Hybrid.encrypt(key, value.reveal(), scope.label(namespace, name)));
+    /** Returns the value for {@code spec.encryptedData}. The result differs on every call. */
+    public String seal(Secret value, SealingScope scope, String namespace, String name) {
+        return Base64.getEncoder()
+                .encodeToString(HybridCipher.encrypt(key, value.reveal(), scope.label(namespace, name)));
     }
 
     public String pem() {
-        return new Pem("CERTIFICATE", encoded).text();
+        return new PemBlock("CERTIFICATE", encoded).encode();
     }
 
-    public Instant from() {
-        return from;
+    public Instant notBefore() {
+        return notBefore;
     }
 
-    public Instant until() {
-        return until;
+    public Instant notAfter() {
+        return notAfter;
     }
 
-    /** SHA-256 of the certificate, 64 hex digits. */
+    /** Returns the SHA-256 of the certificate as 64 hex digits. */
     public String fingerprint() {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(encoded));
@@ -109,7 +114,7 @@ public final class SealingCertificate {
         }
     }
 
-    RSAPublicKey key() {
+    RSAPublicKey publicKey() {
         return key;
     }
 
@@ -125,6 +130,6 @@ public final class SealingCertificate {
 
     @Override
     public String toString() {
-        return "sha256 " + fingerprint().substring(0, 12) + " from " + from();
+        return "sha256 " + fingerprint().substring(0, 12) + " from " + notBefore();
     }
 }

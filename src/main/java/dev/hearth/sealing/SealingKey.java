@@ -14,18 +14,22 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 
-/** A sealing key pair: whoever has it can read everything that was sealed for it. Prints its certificate alone. */
+/**
+ * A sealing key pair. Anyone who has it can decrypt everything that was sealed for it. {@code toString} prints only the
+ * certificate.
+ */
 public final class SealingKey {
-    /** As upstream has it. */
+    /** The key size that upstream uses. */
     public static final int BITS = 4096;
-    /** The least that holds a session key: made in no time, protects nothing. */
-    public static final int PLAYED_BITS = 1024;
-    /** Upstream's {@code --key-ttl}. */
-    private static final Duration VALID = Duration.ofDays(3650);
-    /** Clocks differ; the controller takes no key from the future. */
-    private static final Duration BEFORE = Duration.ofHours(1);
+    /** The smallest size that can wrap a session key. It is fast to generate but offers no security. */
+    public static final int SIMULATION_BITS = 1024;
+    /** Matches upstream's {@code --key-ttl}. */
+    private static final Duration VALIDITY = Duration.ofDays(3650);
+    /** Allows for clock skew, because the controller ignores keys that are not valid yet. */
+    private static final Duration BACKDATING = Duration.ofHours(1);
 
-    private static final byte[] RSA = Der.sequence(Der.oid(1, 2, 840, 113549, 1, 1, 1), Der.NULL);
+    private static final byte[] RSA_ALGORITHM_ID =
+            DerEncoder.sequence(DerEncoder.oid(1, 2, 840, 113549, 1, 1, 1), DerEncoder.NULL);
 
     private final SealingCertificate certificate;
     private final RSAPrivateKey key;
@@ -36,51 +40,58 @@ public final class SealingKey {
     }
 
     /**
-     * A new one: RSA and a certificate of ten years.
+     * Generates an RSA key with a certificate that is valid for ten years.
      *
-     * @param bits {@link #BITS}, which takes seconds; {@link #PLAYED_BITS} where nothing is real
+     * @param bits {@link #BITS}, which takes seconds, or {@link #SIMULATION_BITS} for simulations and tests
      */
     public static SealingKey generate(Instant now, int bits) {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
             generator.initialize(bits);
             KeyPair keys = generator.generateKeyPair();
-            byte[] certificate = SelfSigned.certificate(keys, "hearth", now.minus(BEFORE), now.plus(VALID));
-            return new SealingKey(SealingCertificate.parse(new Pem("CERTIFICATE", certificate).text()), (RSAPrivateKey)
-                    keys.getPrivate());
+            byte[] certificate =
+                    SelfSignedCertificate.create(keys, "hearth", now.minus(BACKDATING), now.plus(VALIDITY));
+            return new SealingKey(
+                    SealingCertificate.parse(new PemBlock("CERTIFICATE", certificate).encode()),
+                    (RSAPrivateKey) keys.getPrivate());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java makes RSA keys", e);
         }
     }
 
-    /** A new one that comes to others: the youngest seals, by the time on its certificate. */
-    public static SealingKey generateAfter(SealingKeys others, Instant now, int bits) {
-        Instant next = others.newest().certificate().from().plus(BEFORE).plusSeconds(1);
+    /**
+     * Generates a key that is dated after the existing ones, because the key with the newest certificate is used for
+     * sealing.
+     */
+    public static SealingKey generateAfter(SealingKeyRing existing, Instant now, int bits) {
+        Instant next =
+                existing.newest().certificate().notBefore().plus(BACKDATING).plusSeconds(1);
         return generate(next.isAfter(now) ? next : now, bits);
     }
 
     /**
-     * From {@code tls.crt} and {@code tls.key}; the key in PKCS 8, or in PKCS 1 as the controller writes its own.
+     * Parses {@code tls.crt} and {@code tls.key}. The key may be in PKCS #8, or in PKCS #1 as the controller writes it.
      *
-     * @throws IllegalArgumentException when they cannot be read or do not belong together
+     * @throws IllegalArgumentException if they cannot be parsed or do not match
      */
     public static SealingKey parse(Secret certificate, Secret privateKey) {
         SealingCertificate parsed = SealingCertificate.parse(certificate.revealText());
-        RSAPrivateKey key = privateKey(Pem.first(privateKey.revealText()));
-        if (!key.getModulus().equals(parsed.key().getModulus())) {
+        RSAPrivateKey key = parsePrivateKey(PemBlock.parseFirst(privateKey.revealText()));
+        if (!key.getModulus().equals(parsed.publicKey().getModulus())) {
             throw new IllegalArgumentException("key and certificate do not belong together");
         }
         return new SealingKey(parsed, key);
     }
 
-    private static RSAPrivateKey privateKey(Pem pem) {
+    private static RSAPrivateKey parsePrivateKey(PemBlock pem) {
         byte[] pkcs8 = pem.label().equals("RSA PRIVATE KEY")
-                ? Der.sequence(Der.integer(BigInteger.ZERO), RSA, Der.octets(pem.content()))
+                ? DerEncoder.sequence(
+                        DerEncoder.integer(BigInteger.ZERO), RSA_ALGORITHM_ID, DerEncoder.octetString(pem.content()))
                 : pem.content();
         try {
             return (RSAPrivateKey) KeyFactory.getInstance("RSA").generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
-            // without the cause: its words may quote the key
+            // The cause is omitted because its message may quote the key.
             throw new IllegalArgumentException("no RSA private key");
         }
     }
@@ -89,16 +100,16 @@ public final class SealingKey {
         return certificate;
     }
 
-    /** The private half in PKCS 8, PEM. */
+    /** Returns the private key as PKCS #8 in PEM format. */
     public Secret privateKey() {
-        return Secret.of(new Pem("PRIVATE KEY", key.getEncoded()).text());
+        return Secret.of(new PemBlock("PRIVATE KEY", key.getEncoded()).encode());
     }
 
-    /** Empty when it was sealed for another key, another place, or is damaged. */
-    public Optional<Secret> unseal(String sealed, Scope scope, String namespace, String name) {
+    /** Decrypts a value. Returns empty if it was sealed for another key or scope, or is corrupt. */
+    public Optional<Secret> unseal(String sealed, SealingScope scope, String namespace, String name) {
         try {
-            return Optional.of(
-                    Secret.of(Hybrid.decrypt(key, Base64.getDecoder().decode(sealed), scope.label(namespace, name))));
+            return Optional.of(Secret.of(
+                    HybridCipher.decrypt(key, Base64.getDecoder().decode(sealed), scope.label(namespace, name))));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Sealing and unsealing as Sealed Secrets does it, byte for byte, without a cluster. Pure: java.base and
- * {@code domain.secret} alone. Tested against values that upstream's own code sealed, and by a second implementation
- * that is in the tests alone.
+ * Seals and unseals values offline, byte-compatible with Sealed Secrets. It depends only on java.base and
+ * {@code domain.secret}. Tests use values sealed by upstream's code and an independent implementation.
  */
 @NullMarked
 package dev.hearth.sealing;

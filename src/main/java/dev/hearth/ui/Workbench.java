@@ -1,38 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui;
 
-import dev.hearth.domain.cluster.Checked;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.Objections;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.AvailableUpgrade;
 import dev.hearth.domain.release.Releases;
-import dev.hearth.domain.release.Upgrade;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
-import dev.hearth.engine.run.Entry;
-import dev.hearth.engine.run.Event;
-import dev.hearth.port.Artifacts;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.ClusterStore;
-import dev.hearth.port.DesktopSsh;
-import dev.hearth.port.Diagnosis;
-import dev.hearth.port.DnsRehearsals;
-import dev.hearth.port.GitRemotes;
+import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.FailureDiagnostics;
+import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.Keychain;
-import dev.hearth.port.Kubeconfigs;
-import dev.hearth.port.Network;
-import dev.hearth.port.PlanFiles;
+import dev.hearth.port.KubeconfigStore;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.LocalSshSettings;
+import dev.hearth.port.MacVendorLookup;
+import dev.hearth.port.NetworkScanner;
+import dev.hearth.port.NodeWatch;
+import dev.hearth.port.PlanFileStore;
 import dev.hearth.port.Preflight;
-import dev.hearth.port.RecoveryKits;
+import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
-import dev.hearth.port.Sweep;
-import dev.hearth.port.Vendors;
-import dev.hearth.port.Watching;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -42,239 +42,255 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * All that the window needs from behind it; there is a real one and one on the practice homelab, and the pages cannot
- * tell which. Everything that may take longer than a moment is called on a background thread.
+ * The backend of the UI. There is a real implementation and one for the Practice homelab, and pages cannot tell them
+ * apart. Methods that may be slow are called on a background thread.
  */
 public interface Workbench extends AutoCloseable {
-    boolean practice();
+    boolean isPractice();
 
-    /** The time that runs go by; practice's is faster than the window's. */
+    /** Returns the clock that runs use. In Practice mode it is faster than the UI's clock. */
     InstantSource clock();
 
-    /** Ends connections; the workbench is not used any more. */
+    /** Closes all connections. The workbench must not be used afterwards. */
     @Override
     void close();
 
-    /** What practice starts with: a draft whose homelab exists. Empty for the real one. */
-    ClusterDraft firstDraft();
+    /** Returns the initial draft: one that matches the simulated homelab in Practice mode, otherwise an empty one. */
+    ClusterDraft initialDraft();
 
     ClusterStore clusters();
 
-    PlanFiles planFiles();
+    PlanFileStore planFiles();
 
     SecretStore secrets();
 
     Keychain keychain();
 
-    Network network();
+    LocalNetwork network();
 
-    /** The user's own SSH. */
-    DesktopSsh ssh();
+    /** Returns the user's local SSH setup. */
+    LocalSshSettings ssh();
 
-    /** Looks who is on the LAN. */
-    Sweep sweep();
+    /** Returns the scanner that finds devices on the LAN. */
+    NetworkScanner networkScanner();
 
-    /** Who made the machines that were seen. */
-    Vendors vendors();
+    /** Returns the vendor lookup for discovered devices. */
+    MacVendorLookup vendors();
 
     RemoteHosts hosts();
 
-    RecoveryKits kits();
+    RecoveryKitStore recoveryKits();
 
-    /** The downloads of a cluster; sums that were first seen are kept with it. */
-    Artifacts artifacts(String cluster) throws ProblemException;
+    /** Returns the downloads of a cluster. Checksums recorded on first use are stored with the cluster. */
+    ArtifactRepository artifacts(String cluster) throws ProblemException;
 
-    Kubeconfigs kubeconfigs();
+    KubeconfigStore kubeconfigs();
 
-    /** Where a cluster's own kubeconfig is kept. */
+    /** Returns the path of the cluster's own kubeconfig. */
     default Path kubeconfig(String cluster) throws ProblemException {
         return clusters().folder(cluster).resolve("kubeconfig");
     }
 
-    /** The password that Argo CD made for {@code admin}, as long as it is kept on this desktop. */
+    /** Returns the password that Argo CD generated for {@code admin}, if it is still stored on this workstation. */
     Optional<Secret> adminPassword(String cluster) throws ProblemException;
 
-    /** Deletes it here: its owner keeps it now. The cluster has only its hash. */
+    /** Deletes the local copy of the password once the user has saved it. The cluster holds only its hash. */
     void deleteAdminPassword(String cluster) throws ProblemException;
 
     Preflight preflight();
 
-    /** Looks for what is behind a failure. */
-    Diagnosis diagnosis();
+    /** Returns the service that finds the cause of a failure. */
+    FailureDiagnostics diagnosis();
 
-    /** Tries DNS credentials. */
-    DnsRehearsals rehearsals();
+    /** Returns the service that tests DNS credentials. */
+    DnsCredentialTester dnsCredentialTests();
 
-    GitRemotes git();
+    GitRemoteFactory git();
 
     /**
-     * As {@link #git()}, for a run: whether another computer has made the deploy key already is asked by that plan, not
-     * by the one that is kept here.
+     * Like {@link #git()}, but for a run. The given specification, not the locally stored plan, is used to check
+     * whether another computer has already created the deploy key.
      */
-    default GitRemotes git(ClusterSpec spec) {
+    default GitRemoteFactory git(ClusterSpec spec) {
         return git();
     }
 
     /**
-     * Follows the nodes of a cluster that was built, through its VIP, until it is closed; the listener is called on
-     * other threads.
+     * Watches the nodes of a built cluster through its VIP until the watch is closed. The listener is called on other
+     * threads.
      *
-     * @throws ProblemException KUBECONFIG_UNREADABLE when the cluster's own kubeconfig is not there and no server has
-     *     one; what keeps Hearth from asking them
+     * @throws ProblemException KUBECONFIG_UNREADABLE if the cluster's kubeconfig exists neither locally nor on a
+     *     server, or the reason why the servers cannot be queried
      */
-    Watching watchNodes(ClusterSpec spec, Consumer<Watching.Sight> seen) throws ProblemException, InterruptedException;
+    NodeWatch watchNodes(ClusterSpec spec, Consumer<NodeWatch.Snapshot> listener)
+            throws ProblemException, InterruptedException;
 
-    /** What can be made to go wrong, to see what Hearth does then; nothing in a real home. */
-    default List<Mishap> mishaps() {
+    /** Returns the faults that can be injected to see how Hearth reacts. Empty outside Practice mode. */
+    default List<InjectableFault> faults() {
         return List.of();
     }
 
-    /** How fast practice's time runs; empty where time cannot be changed. */
-    default Optional<Pace> pace() {
+    /** Returns the speed control of the simulated clock, or empty if the speed cannot be changed. */
+    default Optional<SimulationSpeed> simulationSpeed() {
         return Optional.empty();
     }
 
     /**
-     * The draft as a specification, or all that is wrong with it; a specification may come with problems that do not
-     * block.
+     * Validates the draft and returns either a specification or all of its problems. A specification may come with
+     * non-blocking problems.
      */
-    Checked check(ClusterDraft draft);
+    ValidationResult check(ClusterDraft draft);
 
-    /** Loads the releases and makes the plan; changes nothing. */
-    Prepared prepare(ClusterSpec spec) throws ProblemException, InterruptedException;
+    /** Loads the releases and creates the plan. Changes nothing. */
+    PreparedPlan prepare(ClusterSpec spec) throws ProblemException, InterruptedException;
 
-    Operations operations();
+    ClusterOperations operations();
 
-    /** A run of this has ended ready, or found nothing to do: its versions are the cluster's from now on. */
-    default void settle(Prepared prepared) throws ProblemException {
-        Optional<Releases> settled = prepared.settles();
-        if (settled.isPresent()) {
-            artifacts(prepared.spec().name()).settle(prepared.spec().sources(), settled.get());
+    /**
+     * Records the plan's versions as those of the cluster. Call this after a run has succeeded or found nothing to do.
+     */
+    default void pinReleases(PreparedPlan prepared) throws ProblemException {
+        Optional<Releases> pinned = prepared.releasesToPin();
+        if (pinned.isPresent()) {
+            artifacts(prepared.spec().name()).recordReleases(prepared.spec().sources(), pinned.get());
         }
     }
 
-    /** What was kept of a cluster's runs, oldest first; empty when it has none. */
-    List<Entry> past(String cluster) throws ProblemException;
+    /** Returns the journal entries of a cluster's runs, oldest first, or an empty list if there are none. */
+    List<JournalEntry> history(String cluster) throws ProblemException;
 
     /**
-     * Starts a run on threads of its own.
+     * Starts a run on its own threads.
      *
-     * @param listener hears every event in order, on one thread that is not the window's
-     * @param log hears lines of output, already redacted
+     * @param listener receives all events in order, on a single thread that is not the FX thread
+     * @param log receives output lines, already redacted
      */
-    Running start(Prepared prepared, Event.Mode mode, Consumer<Entry> listener, Consumer<LogLine> log)
+    ActiveRun start(PreparedPlan prepared, RunEvent.Mode mode, Consumer<JournalEntry> listener, Consumer<LogLine> log)
             throws ProblemException;
 
     /**
-     * Frees a cluster from a run whose Hearth has not been heard of for a minute, so that another may change it.
+     * Releases the cluster lock of a run that has sent no heartbeat for a minute, so that another run can change the
+     * cluster.
      *
-     * @throws ProblemException CLUSTER_BUSY when that run is alive; what keeps a server from being reached
+     * @throws ProblemException CLUSTER_BUSY if that run is still alive, or the reason why no server is reachable
      */
     default void takeOver(ClusterSpec spec) throws ProblemException, InterruptedException {}
 
-    /** Something that goes wrong for as long as it is on; safe to call from any thread, and quick. */
-    interface Mishap {
-        /** In kebab-case; its words are {@code mishap.<id>}. */
+    /** A simulated fault that lasts as long as it is enabled. Its methods are thread-safe and fast. */
+    interface InjectableFault {
+        /** Returns the kebab-case id. The text key is {@code mishap.<id>}. */
         String id();
 
-        boolean on();
+        boolean isEnabled();
 
-        /** @param plan that it goes wrong with from now on */
-        void set(boolean on, ClusterDraft plan);
+        /**
+         * Enables or disables the fault.
+         *
+         * @param plan the draft that the fault applies to
+         */
+        void setEnabled(boolean enabled, ClusterDraft plan);
 
-        /** Whether it is in the way of that plan still: taking another address is a way out, too. */
-        default boolean meets(ClusterDraft plan) {
+        /**
+         * Returns whether the fault still affects the draft. Choosing another IP address, for example, can avoid it.
+         */
+        default boolean affects(ClusterDraft plan) {
             return true;
         }
 
-        /** Whether it can be switched on now: some need a cluster that stands. */
-        default boolean possible() {
+        /** Returns whether the fault can be enabled now. Some faults need an existing cluster. */
+        default boolean isAvailable() {
             return true;
         }
 
-        /** Whether a problem that came up since it began may be this one. */
-        default boolean named(Problem problem) {
+        /** Returns whether this fault may be the cause of a problem that appeared after it was enabled. */
+        default boolean mayHaveCaused(Problem problem) {
             return true;
         }
 
-        /** A field of the page where it is met; empty where the usual way leads past it. */
-        default Optional<Field> scene() {
+        /** Returns a field of the page on which the fault shows up, or empty if the normal flow reaches it anyway. */
+        default Optional<FieldPath> relatedField() {
             return Optional.empty();
         }
 
-        /** The same plan with all that it takes to meet it. */
-        default ClusterDraft prepared(ClusterDraft draft) {
+        /** Returns the draft with all settings needed to trigger the fault. */
+        default ClusterDraft prepareDraft(ClusterDraft draft) {
             return draft;
         }
     }
 
-    /** Time that can be made to run faster; safe to call from any thread, and quick. */
-    interface Pace {
-        /** Played seconds in a real one. */
+    /** Controls the speed of the simulated clock. Its methods are thread-safe and fast. */
+    interface SimulationSpeed {
+        /** Returns the number of simulated seconds per real second. */
         double factor();
 
-        void set(double factor);
+        void setFactor(double factor);
     }
 
     /**
+     * A plan that is ready to run.
+     *
      * @param releases the versions that the cluster has
-     * @param newest where an upgrade leads; the same when this Hearth brings nothing newer
-     * @param errand what it is run for
+     * @param newest the upgrade target; equal to the current versions if this Hearth has nothing newer
+     * @param operation the purpose of the run
      */
-    record Prepared(ClusterSpec spec, Releases releases, Releases newest, Plan plan, Errand errand) {
-        public Prepared(ClusterSpec spec, Releases releases, Plan plan) {
-            this(spec, releases, releases, plan, Errand.BUILD);
+    record PreparedPlan(ClusterSpec spec, Releases releases, Releases newest, Plan plan, OperationType operation) {
+        public PreparedPlan(ClusterSpec spec, Releases releases, Plan plan) {
+            this(spec, releases, releases, plan, OperationType.BUILD);
         }
 
-        /** The same plan, run for something else. */
-        public Prepared as(Errand other) {
-            return new Prepared(spec, releases, newest, plan, other);
+        /** Returns the same plan for another operation. */
+        public PreparedPlan withOperation(OperationType other) {
+            return new PreparedPlan(spec, releases, newest, plan, other);
         }
 
-        /** The same steps in another plan. */
-        public Prepared with(Plan other) {
-            return new Prepared(spec, releases, newest, other, errand);
+        /** Returns a copy that uses another plan with the same steps. */
+        public PreparedPlan withPlan(Plan other) {
+            return new PreparedPlan(spec, releases, newest, other, operation);
         }
 
-        /** The same without some steps and all that wait for them. */
-        public Prepared without(Set<StepId> steps) {
-            return steps.isEmpty() ? this : with(plan.without(steps));
+        /** Returns a copy without the given steps and their dependants. */
+        public PreparedPlan without(Set<StepId> steps) {
+            return steps.isEmpty() ? this : withPlan(plan.withoutSteps(steps));
         }
 
-        /** What this Hearth brings that is newer. */
-        public Upgrade upgrade() {
-            return new Upgrade(releases, newest, spec.platform() != null);
+        /** Returns the newer versions that this Hearth offers. */
+        public AvailableUpgrade upgrade() {
+            return new AvailableUpgrade(releases, newest, spec.platform() != null);
         }
 
         /**
-         * The versions that are the cluster's once the run has ended ready. Where other hands set up nodes no upgrade
-         * leads on, so it stays with each Hearth's own.
+         * Returns the versions to record for the cluster after a successful run. A cluster with nodes that Hearth did
+         * not set up cannot be upgraded, so nothing is recorded and each Hearth uses its own versions.
          */
-        public Optional<Releases> settles() {
-            if (errand == Errand.UPGRADE) {
+        public Optional<Releases> releasesToPin() {
+            if (operation == OperationType.UPGRADE) {
                 return Optional.of(newest);
             }
-            return builds() && Objections.wholeCluster(spec).isEmpty() ? Optional.of(releases) : Optional.empty();
+            return appliesClusterPlan()
+                            && OperationPreconditions.checkClusterWideChange(spec)
+                                    .isEmpty()
+                    ? Optional.of(releases)
+                    : Optional.empty();
         }
 
-        /** Whether a run that ends ready means that the cluster stands as its plan says. */
-        public boolean builds() {
-            return errand.builds();
+        /** Returns whether a successful run means that the cluster matches its plan. */
+        public boolean appliesClusterPlan() {
+            return operation.appliesClusterPlan();
         }
 
-        /** A step that has failed, as a diagnosis wants to know it. */
-        public Diagnosis.Failure failure(int step, Problem problem) {
+        /** Describes a failed step for diagnosis. */
+        public FailureDiagnostics.Failure failure(int step, Problem problem) {
             StepInfo info = plan.info(step);
-            return new Diagnosis.Failure(
+            return new FailureDiagnostics.Failure(
                     problem, info.component(), Optional.ofNullable(info.node()).orElse(""));
         }
     }
 
-    /** How much a line of the log weighs. */
-    enum Level {
-        /** What a machine or a library said on the way. */
+    /** The severity of a log line. */
+    enum LogLevel {
+        /** Output of a node or a library. */
         OUTPUT,
-        /** Something happened in the run. */
+        /** An event of the run. */
         EVENT,
         PROBLEM
     }
@@ -282,23 +298,23 @@ public interface Workbench extends AutoCloseable {
     /**
      * A line of the log.
      *
-     * @param step id of the step that it belongs to; empty for none
-     * @param component of that step; empty for none
-     * @param text in the language of the window
-     * @param original as it was said, for reports
+     * @param step the id of its step, or empty
+     * @param component the component of that step, or empty
+     * @param text the text in the UI language
+     * @param original the untranslated text, for reports
      */
-    record LogLine(Instant at, String step, String component, Level level, String text, String original) {
-        public LogLine(Instant at, String step, String component, Level level, String text) {
+    record LogLine(Instant at, String step, String component, LogLevel level, String text, String original) {
+        public LogLine(Instant at, String step, String component, LogLevel level, String text) {
             this(at, step, component, level, text, text);
         }
 
-        /** What a step of a plan says while it works. */
-        public static LogLine said(Instant at, StepId step, String text, Plan plan) {
-            return of(at, step, Level.OUTPUT, text, plan);
+        /** Creates a line for the output of a running step. */
+        public static LogLine output(Instant at, StepId step, String text, Plan plan) {
+            return of(at, step, LogLevel.OUTPUT, text, plan);
         }
 
-        /** A line on a step of a plan. */
-        public static LogLine of(Instant at, StepId step, Level level, String text, Plan plan) {
+        /** Creates a line about a step of a plan. */
+        public static LogLine of(Instant at, StepId step, LogLevel level, String text, Plan plan) {
             return new LogLine(
                     at,
                     step.value(),
@@ -307,17 +323,17 @@ public interface Workbench extends AutoCloseable {
                     text);
         }
 
-        /** The same line in other words. */
-        public LogLine as(String words) {
-            return new LogLine(at, step, component, level, words, original);
+        /** Returns a copy with another display text. */
+        public LogLine withText(String newText) {
+            return new LogLine(at, step, component, level, newText, original);
         }
     }
 
-    /** A run that goes on. */
-    interface Running {
-        void cancel(Event.Cancel how);
+    /** A run in progress. */
+    interface ActiveRun {
+        void cancel(RunEvent.CancelMode mode);
 
-        /** Waits for the end. */
-        Event.Outcome await() throws InterruptedException;
+        /** Waits for the run to finish. */
+        RunEvent.Outcome await() throws InterruptedException;
     }
 }

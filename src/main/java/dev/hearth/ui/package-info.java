@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The window. Views are Java, dumb, with stable ids; view-models are tested without a toolkit. A page never uses
- * another page, and only ui.fx.UiThread calls Platform.
+ * The JavaFX user interface. Views are written in Java, contain no logic and have stable ids. View models are tested
+ * without a toolkit. A page never uses another page, and only ui.fx.UiThread calls Platform.
  */
 @NullMarked
 package dev.hearth.ui;

@@ -4,8 +4,8 @@ package dev.hearth.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.adapter.kit.AgeKits;
-import dev.hearth.adapter.store.YamlPlanFiles;
+import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
+import dev.hearth.adapter.storage.YamlPlanFiles;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.GitRemote;
 import java.nio.file.Files;
@@ -25,8 +25,8 @@ class ReleasedClusterStateIT {
 
     @Test
     void opensRecoveryKit() throws Exception {
-        Map<String, Secret> kit = new AgeKits(directory)
-                .read(Fixtures.path("hearth-home.kit.age"), Secret.of(Fixtures.KIT_PASSPHRASE))
+        Map<String, Secret> kit = new AgeRecoveryKits(directory)
+                .readFiles(Fixtures.path("hearth-home.kit.age"), Secret.of(Fixtures.KIT_PASSPHRASE))
                 .orElseThrow();
 
         assertEquals(

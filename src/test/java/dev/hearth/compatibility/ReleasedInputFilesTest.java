@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.adapter.store.FolderClusterStore;
-import dev.hearth.adapter.store.Folders;
-import dev.hearth.adapter.store.SecretsFile;
-import dev.hearth.adapter.store.YamlPlanFiles;
-import dev.hearth.app.HomeWorkbench;
+import dev.hearth.adapter.storage.AppFolders;
+import dev.hearth.adapter.storage.FolderClusterStore;
+import dev.hearth.adapter.storage.SecretsFile;
+import dev.hearth.adapter.storage.YamlPlanFiles;
+import dev.hearth.bootstrap.RealWorkbench;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterDrafts;
-import dev.hearth.domain.cluster.Decisions;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.port.PlanFiles;
+import dev.hearth.port.PlanFileStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +103,7 @@ class ReleasedInputFilesTest {
                         ClusterDraft.Acme.empty()),
                 plan.advanced());
         assertEquals(
-                new Decisions(
+                new PreflightDecisions(
                         Set.of("beta/res.mem", "gamma/net.static", "lan/10.20.0.200"),
                         Set.of("beta/old.vip", "beta/time.sync", "gamma/net.fw", "gamma/os.cgroup")),
                 plan.decisions());
@@ -146,9 +146,10 @@ class ReleasedInputFilesTest {
 
     @Test
     void readsReleasesOverrideThatThePlanNames() throws Exception {
-        try (HomeWorkbench hearth = new HomeWorkbench(Folders.of("Linux", Map.of(), directory), Map.of(), directory)) {
+        try (RealWorkbench hearth =
+                new RealWorkbench(AppFolders.of("Linux", Map.of(), directory), Map.of(), directory)) {
             Releases releases = hearth.artifacts("lab")
-                    .releases(ClusterDrafts.check(readValid("rfc2136-https"))
+                    .loadReleases(ClusterDraftValidator.validate(readValid("rfc2136-https"))
                             .spec()
                             .sources());
 
@@ -166,13 +167,13 @@ class ReleasedInputFilesTest {
             assertEquals(new Releases.KubeVip("v1.2.3", "ghcr.io/kube-vip/kube-vip:v1.2.3"), releases.kubeVip());
             assertEquals(
                     Set.of("sealed-secrets", "cert-manager", "metallb", "traefik", "argo-cd"),
-                    releases.others().keySet());
+                    releases.components().keySet());
             assertEquals(
                     Set.of("crds", "rbac"),
-                    releases.others().get("traefik").files().keySet());
+                    releases.components().get("traefik").files().keySet());
             assertEquals(
                     Set.of("manifest", "ha"),
-                    releases.others().get("argo-cd").files().keySet());
+                    releases.components().get("argo-cd").files().keySet());
         }
     }
 
@@ -198,9 +199,9 @@ class ReleasedInputFilesTest {
     }
 
     private static ClusterDraft readValid(String name) throws Exception {
-        PlanFiles.Read read = new YamlPlanFiles().read(Fixtures.path("plans/" + name + ".hearth.yaml"));
+        PlanFileStore.ReadResult read = new YamlPlanFiles().read(Fixtures.path("plans/" + name + ".hearth.yaml"));
         assertEquals(List.of(), read.problems());
-        var checked = ClusterDrafts.check(read.draft());
+        var checked = ClusterDraftValidator.validate(read.draft());
         assertNotNull(checked.spec(), () -> checked.problems().toString());
         return read.draft();
     }

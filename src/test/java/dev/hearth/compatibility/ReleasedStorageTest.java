@@ -6,28 +6,28 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearth.adapter.KnownHosts;
-import dev.hearth.adapter.artifact.LockFile;
-import dev.hearth.adapter.store.DeskId;
-import dev.hearth.adapter.store.EventJson;
-import dev.hearth.adapter.store.FileJournal;
-import dev.hearth.adapter.store.Folders;
-import dev.hearth.adapter.store.PreferencesFile;
-import dev.hearth.app.HomeWorkbench;
+import dev.hearth.adapter.download.ChecksumLockFile;
+import dev.hearth.adapter.storage.AppFolders;
+import dev.hearth.adapter.storage.EventJson;
+import dev.hearth.adapter.storage.FileJournal;
+import dev.hearth.adapter.storage.InstallationId;
+import dev.hearth.adapter.storage.YamlPreferencesStore;
+import dev.hearth.bootstrap.RealWorkbench;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.Health;
-import dev.hearth.domain.cluster.LastLook;
-import dev.hearth.domain.cluster.Sources;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.ssh.SshPublicKey;
 import dev.hearth.engine.plan.StepId;
-import dev.hearth.engine.run.Begun;
-import dev.hearth.engine.run.Entry;
-import dev.hearth.engine.run.PastRuns;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.StepDurationHistory;
+import dev.hearth.engine.state.UnfinishedRuns;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.GitRemote;
-import dev.hearth.port.Preferences;
-import dev.hearth.port.ProxyChoice;
-import dev.hearth.port.PublicKey;
+import dev.hearth.port.ProxySetting;
+import dev.hearth.port.UserPreferences;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,16 +47,16 @@ class ReleasedStorageTest {
     @TempDir
     Path home;
 
-    private Folders folders;
-    private HomeWorkbench hearth;
+    private AppFolders folders;
+    private RealWorkbench hearth;
     private Path cluster;
 
     @BeforeEach
     void copyReleasedFiles() throws Exception {
         Fixtures.copy("config", home.resolve(".config/hearth"));
         cluster = Fixtures.copy("data", home.resolve(".local/share/hearth")).resolve("clusters/home");
-        folders = Folders.of("Linux", Map.of(), home);
-        hearth = new HomeWorkbench(folders, Map.of(), home);
+        folders = AppFolders.of("Linux", Map.of(), home);
+        hearth = new RealWorkbench(folders, Map.of(), home);
     }
 
     @AfterEach
@@ -67,22 +67,22 @@ class ReleasedStorageTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "The stored data folder is a POSIX path")
     void readsPreferences() {
-        var read = new PreferencesFile(folders).read();
+        var read = new YamlPreferencesStore(folders).read();
 
         assertEquals(Optional.empty(), read.problem());
         assertEquals(
-                new Preferences(
-                        Preferences.Look.DARK,
-                        Preferences.Language.GERMAN,
-                        Preferences.Movement.REDUCED,
+                new UserPreferences(
+                        UserPreferences.ThemeChoice.DARK,
+                        UserPreferences.Language.GERMAN,
+                        UserPreferences.Animations.REDUCED,
                         Optional.of(Path.of("/srv/hearth")),
-                        new ProxyChoice(ProxyChoice.Kind.OWN, "proxy.example.com", 3128)),
+                        new ProxySetting(ProxySetting.Kind.OWN, "proxy.example.com", 3128)),
                 read.preferences());
     }
 
     @Test
     void keepsInstallationId() throws Exception {
-        assertEquals("f98b0079-a90a-4862-8a49-34cb37b8fa2e", DeskId.in(folders.config()));
+        assertEquals("f98b0079-a90a-4862-8a49-34cb37b8fa2e", InstallationId.loadOrCreate(folders.config()));
     }
 
     @Test
@@ -91,13 +91,13 @@ class ReleasedStorageTest {
 
         assertEquals(
                 List.of("SHA256:jdDHh4Z0974s2MD7OdU57fNpHAYjWd6QKEydBRs0fVw"),
-                hosts.pinned(KnownHosts.name("192.168.5.11", 22)).stream()
-                        .map(PublicKey::fingerprint)
+                hosts.pinnedKeys(KnownHosts.hostEntryName("192.168.5.11", 22)).stream()
+                        .map(SshPublicKey::fingerprint)
                         .toList());
         assertEquals(
                 List.of("SHA256:GPSPJTdEnw2/o2+uUSfDrB3tYkdb/JKjCGZM98GjO6A"),
-                hosts.pinned(KnownHosts.name("git.example.com", 2222)).stream()
-                        .map(PublicKey::fingerprint)
+                hosts.pinnedKeys(KnownHosts.hostEntryName("git.example.com", 2222)).stream()
+                        .map(SshPublicKey::fingerprint)
                         .toList());
     }
 
@@ -116,20 +116,21 @@ class ReleasedStorageTest {
 
     @Test
     void listsClusterAndDrafts() throws Exception {
-        List<ClusterStore.Saved> saved = hearth.clusters().list();
+        List<ClusterStore.StoredCluster> saved = hearth.clusters().list();
 
         assertEquals(
                 List.of("", "home", "office"),
-                saved.stream().map(ClusterStore.Saved::name).sorted().toList());
-        assertEquals(List.of(), hearth.clusters().unread());
-        ClusterStore.Saved built = saved.stream()
+                saved.stream().map(ClusterStore.StoredCluster::name).sorted().toList());
+        assertEquals(List.of(), hearth.clusters().loadProblems());
+        ClusterStore.StoredCluster built = saved.stream()
                 .filter(each -> each.name().equals("home"))
                 .findFirst()
                 .orElseThrow();
         assertEquals(Optional.of(Instant.parse("2026-11-22T10:05:38.024Z")), built.builtAt());
         assertEquals(
-                Optional.of(new LastLook(Instant.parse("2026-11-22T10:05:39.028Z"), Health.Level.HEALTHY, 3, 3)),
-                built.looked());
+                Optional.of(new LastHealthCheck(
+                        Instant.parse("2026-11-22T10:05:39.028Z"), ClusterHealth.Level.HEALTHY, 3, 3)),
+                built.lastHealthCheck());
         assertEquals(
                 List.of("node1", "node2", "node3", "node4"),
                 hearth.clusters().load("home").nodes().stream()
@@ -153,7 +154,7 @@ class ReleasedStorageTest {
                 .load(hearth.kubeconfig("home"))
                 .revealText()
                 .contains("server: https://192.168.5.200:6443"));
-        assertTrue(hearth.keychain().keeps("home"));
+        assertTrue(hearth.keychain().isEnabledFor("home"));
     }
 
     @Test
@@ -161,27 +162,28 @@ class ReleasedStorageTest {
         // The stored versions may equal the bundled ones, so change one to see which file is read.
         Path stored = cluster.resolve("releases.yaml");
         Files.writeString(stored, Files.readString(stored).replace("v1.2.4", "v1.2.0"));
-        var releases = hearth.artifacts("home").releases(Sources.upstream());
+        var releases = hearth.artifacts("home").loadReleases(DownloadSources.upstream());
 
         assertEquals("v1.36.5+k3s1", releases.k3s().version());
         assertEquals("v1.2.0", releases.kubeVip().version());
         assertEquals(
                 Optional.of("cd".repeat(32)),
-                new LockFile(cluster.resolve("lock.yaml"))
-                        .sha256(releases.k3s().installer().name()));
+                new ChecksumLockFile(cluster.resolve("lock.yaml"))
+                        .findSha256(releases.k3s().installer().name()));
     }
 
     @Test
     void readsEveryJournalEntryWithoutLoss() throws Exception {
         List<String> lines = Files.readAllLines(cluster.resolve("journal.jsonl"));
-        FileJournal.Contents journal = FileJournal.contents(cluster.resolve("journal.jsonl"));
+        FileJournal.JournalContents journal = FileJournal.readContents(cluster.resolve("journal.jsonl"));
 
-        assertTrue(journal.torn());
-        assertEquals(0, journal.unknown());
+        assertTrue(journal.truncated());
+        assertEquals(0, journal.unreadableLines());
         assertEquals(lines.size() - 1, journal.entries().size());
         EventJson json = new EventJson();
         for (int i = 0; i < journal.entries().size(); i++) {
-            JsonNode rewritten = ReleasedJson.parse(json.line(journal.entries().get(i)));
+            JsonNode rewritten =
+                    ReleasedJson.parse(json.toLine(journal.entries().get(i)));
             String line = lines.get(i);
             ReleasedJson.parse(line)
                     .properties()
@@ -191,14 +193,14 @@ class ReleasedStorageTest {
 
     @Test
     void findsInterruptedRunAndPastDurationsInJournal() throws Exception {
-        List<Entry> entries = hearth.past("home");
+        List<JournalEntry> entries = hearth.history("home");
 
-        assertEquals(Optional.of(Instant.parse("2026-11-22T10:05:50.454Z")), Begun.since(entries));
+        assertEquals(Optional.of(Instant.parse("2026-11-22T10:05:50.454Z")), UnfinishedRuns.findStart(entries));
         assertEquals(
                 Duration.parse("PT8.56875S"),
-                PastRuns.of(entries)
-                        .before(StepId.of("cluster/start-server"))
+                StepDurationHistory.of(entries)
+                        .statsFor(StepId.of("cluster/start-server"))
                         .orElseThrow()
-                        .usual());
+                        .median());
     }
 }

@@ -2,15 +2,15 @@
 package dev.hearth.compatibility;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hearth.adapter.kit.AgeKits;
-import dev.hearth.adapter.store.HealthJson;
-import dev.hearth.domain.cluster.Health;
+import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
+import dev.hearth.adapter.storage.HealthJson;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.cluster.Sources;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.GitRemote;
-import dev.hearth.practice.Fault;
+import dev.hearth.simulator.fault.SimulatedFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -61,10 +61,10 @@ final class Scenarios {
     /** Copies the released kit into the simulator and sets {@code recovery.restore} in the platform plan. */
     static void restoreFromReleasedKit(SimulatedCli cli) throws Exception {
         Secret passphrase = Secret.of(Fixtures.KIT_PASSPHRASE);
-        Map<String, Secret> kit = new AgeKits(Fixtures.path(""))
-                .read(Fixtures.path("hearth-home.kit.age"), passphrase)
+        Map<String, Secret> kit = new AgeRecoveryKits(Fixtures.path(""))
+                .readFiles(Fixtures.path("hearth-home.kit.age"), passphrase)
                 .orElseThrow();
-        cli.simulator.kits().write(Path.of("~/previous.kit.age"), passphrase, kit);
+        cli.simulator.recoveryKits().write(Path.of("~/previous.kit.age"), passphrase, kit);
         Files.writeString(cli.planFile(), "  restore: ~/previous.kit.age\n", StandardOpenOption.APPEND);
     }
 
@@ -90,12 +90,14 @@ final class Scenarios {
                 .path("name")
                 .asText();
         cli.capture("snapshot-restore", 0, "snapshot restore $PLAN " + snapshot + " --confirm home");
-        Releases installed = cli.simulator.artifacts("home").releases(Sources.upstream());
+        Releases installed = cli.simulator.artifacts("home").loadReleases(DownloadSources.upstream());
         String newerPatch = installed.k3s().version().replaceFirst("\\d+\\+", "99+");
         cli.simulator
                 .homelab()
-                .bring(new Releases(
-                        installed.k3s().at(newerPatch).orElseThrow(), installed.kubeVip(), installed.others()));
+                .setBundledReleases(new Releases(
+                        installed.k3s().withVersion(newerPatch).orElseThrow(),
+                        installed.kubeVip(),
+                        installed.components()));
         cli.capture("upgrade-dry-run", 2, "upgrade $PLAN --dry-run");
         cli.capture("remove-node-unconfirmed", 3, "remove-node $PLAN node3 --accept-quorum");
         cli.capture("remove-node", 0, "remove-node $PLAN node3 --confirm node3 --accept-quorum");
@@ -111,13 +113,13 @@ final class Scenarios {
                         .replace("vip: 192.168.5.200", "vip: 192.168.5.11")
                         .replace("{name: node", "{adopted: yes, name: node"));
         cli.capture("plan-without-vip", 2, "plan $DIR/no-vip.yaml");
-        cli.simulator.homelab().set(Fault.CERTIFICATES_OLD, true);
+        cli.simulator.homelab().setFault(SimulatedFault.CERTIFICATES_OLD, true);
         cli.simulator.homelab().clock().sleep(Duration.ofMinutes(2));
         cli.capture("status-drifted", 1, "status $PLAN --steps");
-        cli.simulator.homelab().power("node3", false);
+        cli.simulator.homelab().setPower("node3", false);
         cli.simulator.homelab().clock().sleep(Duration.ofMinutes(2));
         cli.capture("status-degraded", 1, "status $PLAN");
-        cli.simulator.homelab().power("node2", false);
+        cli.simulator.homelab().setPower("node2", false);
         cli.simulator.homelab().clock().sleep(Duration.ofMinutes(2));
         cli.capture("status-broken", 2, "status $PLAN");
     }
@@ -129,18 +131,18 @@ final class Scenarios {
         cli.capture("status-k3s-certificates", 1, "status $PLAN");
 
         // This plan has no ingress certificate, so its line is written from a constructed result.
-        Health overdue = new Health(
+        ClusterHealth overdue = new ClusterHealth(
                 true,
                 new Quorum(3),
                 3,
                 Set.of(),
                 true,
                 Map.of(),
-                Map.of(Health.Certificate.PAGES, LocalDate.of(2027, 3, 1)));
+                Map.of(ClusterHealth.CertificateKind.PAGES, LocalDate.of(2027, 3, 1)));
         cli.recorded()
                 .put(
                         "status-ingress-certificate",
-                        List.of(new HealthJson().line(cli.simulator.clock().instant(), overdue, true)));
+                        List.of(new HealthJson().toLine(cli.simulator.clock().instant(), overdue, true)));
     }
 
     /** Provokes usage errors, preflight findings, a failed run and an interruption. */
@@ -152,7 +154,7 @@ final class Scenarios {
         cli.capture("invalid-plan", 64, "plan $PLAN");
         Files.writeString(cli.planFile(), plan);
 
-        cli.simulator.homelab().set(Fault.FIREWALL_8472, true);
+        cli.simulator.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
         cli.capture("preflight", 3, "apply $PLAN --accept-new-host-keys");
         Files.writeString(
                 cli.planFile(),
@@ -160,12 +162,12 @@ final class Scenarios {
                 StandardOpenOption.APPEND);
         cli.capture("plan-remediations", 2, "plan $PLAN");
         Files.writeString(cli.planFile(), plan);
-        cli.simulator.homelab().set(Fault.FIREWALL_8472, false);
+        cli.simulator.homelab().setFault(SimulatedFault.FIREWALL_8472, false);
 
         // The clock goes wrong after the preflight checks, so that a step fails.
         cli.onOutput = line -> {
             if (line.contains("\"run-started\"")) {
-                cli.simulator.homelab().set(Fault.CLOCK_OFF, true);
+                cli.simulator.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
             }
         };
         cli.capture("apply-failed", 1, "apply $PLAN");

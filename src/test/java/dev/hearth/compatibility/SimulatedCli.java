@@ -3,12 +3,12 @@ package dev.hearth.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.app.PracticeWorkbench;
-import dev.hearth.app.cli.HearthCommand;
+import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.cli.HearthCommand;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.GitRemote;
-import dev.hearth.practice.LeapClock;
+import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.ui.Workbench;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,7 +26,7 @@ import picocli.CommandLine;
 
 /** Runs Hearth's commands against one simulated homelab. No other compatibility test class wires up the CLI. */
 final class SimulatedCli implements AutoCloseable {
-    final PracticeWorkbench simulator = PracticeWorkbench.begin(new LeapClock());
+    final PracticeWorkbench simulator = PracticeWorkbench.create(new FastForwardClock());
 
     /** Receives each line of standard output while a command runs. */
     Consumer<String> onOutput = line -> {};
@@ -96,7 +96,7 @@ final class SimulatedCli implements AutoCloseable {
 
     /** Returns the parser that Hearth uses for these arguments. */
     CommandLine parser(String... arguments) {
-        return new HearthCommand(() -> backend, () -> backend, window -> 0).line(arguments);
+        return new HearthCommand(() -> backend, () -> backend, window -> 0).createCommandLine(arguments);
     }
 
     /** Each command closes its backend, but the homelab has to outlive several commands. */

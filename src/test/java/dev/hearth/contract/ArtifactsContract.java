@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.Sources;
+import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.problem.Retry;
-import dev.hearth.domain.release.Download;
-import dev.hearth.port.Artifacts;
-import dev.hearth.port.Artifacts.Expected;
-import dev.hearth.port.Artifacts.Fetched;
-import dev.hearth.port.Artifacts.Provenance;
-import dev.hearth.port.Transfer;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.port.ArtifactRepository;
+import dev.hearth.port.ArtifactRepository.CachedFile;
+import dev.hearth.port.ArtifactRepository.ChecksumSource;
+import dev.hearth.port.ArtifactRepository.DownloadInfo;
+import dev.hearth.port.TransferListener;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -26,104 +26,109 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link Artifacts} does, real or played. */
+/** Contract tests for every {@link ArtifactRepository}, real or simulated. */
 public abstract class ArtifactsContract {
-    protected abstract Artifacts artifacts();
+    protected abstract ArtifactRepository artifacts();
 
-    /** A file that can be had and is right, for each way of knowing its sum. */
-    protected abstract Map<Provenance, Download> files();
+    /** Returns one valid, available download for each checksum provenance. */
+    protected abstract Map<ChecksumSource, ReleaseFile> downloadsByProvenance();
 
-    /** Lets every download come with other content than its sum says, or right again. */
-    protected abstract void corrupt(boolean on);
+    /** Sets whether every download has content that does not match its checksum. */
+    protected abstract void setDownloadsCorrupt(boolean on);
 
     @Test
-    protected void theReleasesNameWhatIsInstalled() throws Exception {
-        var releases = artifacts().releases(Sources.upstream());
+    protected void releasesListK3sAndKubeVip() throws Exception {
+        var releases = artifacts().loadReleases(DownloadSources.upstream());
         assertFalse(releases.k3s().version().isEmpty());
         assertFalse(releases.k3s().binary().isEmpty());
         assertFalse(releases.kubeVip().image().isEmpty());
     }
 
     @Test
-    protected void aFileIsFetchedOnceAndFoundFromThenOn() throws Exception {
+    protected void fetchesFileOnceThenServesItFromCache() throws Exception {
         assertEquals(
-                Map.of(Provenance.PINNED, 1, Provenance.PUBLISHED, 1, Provenance.FIRST_SEEN, 1)
+                Map.of(ChecksumSource.PINNED, 1, ChecksumSource.PUBLISHED, 1, ChecksumSource.FIRST_SEEN, 1)
                         .keySet(),
-                files().keySet());
-        Map<Provenance, Fetched> first = new EnumMap<>(Provenance.class);
-        for (Map.Entry<Provenance, Download> file : files().entrySet()) {
-            assertEquals(Optional.empty(), artifacts().cached(file.getValue()));
-            List<Long> moved = new ArrayList<>();
-            Fetched fetched = artifacts().fetch(file.getValue(), (bytes, total) -> {
-                moved.add(bytes);
+                downloadsByProvenance().keySet());
+        Map<ChecksumSource, CachedFile> first = new EnumMap<>(ChecksumSource.class);
+        for (Map.Entry<ChecksumSource, ReleaseFile> file :
+                downloadsByProvenance().entrySet()) {
+            assertEquals(Optional.empty(), artifacts().findCached(file.getValue()));
+            List<Long> progress = new ArrayList<>();
+            CachedFile fetched = artifacts().fetch(file.getValue(), (bytes, total) -> {
+                progress.add(bytes);
                 assertTrue(bytes <= total, bytes + " of " + total);
             });
-            assertEquals(file.getKey(), fetched.provenance());
+            assertEquals(file.getKey(), fetched.checksumSource());
             assertTrue(fetched.sha256().matches("[0-9a-f]{64}"), fetched.sha256());
             assertTrue(Files.isRegularFile(fetched.file()));
-            assertEquals(moved.stream().sorted().toList(), moved);
-            assertEquals(fetched.size(), moved.getLast());
+            assertEquals(progress.stream().sorted().toList(), progress);
+            assertEquals(fetched.size(), progress.getLast());
             first.put(file.getKey(), fetched);
         }
-        for (Map.Entry<Provenance, Download> file : files().entrySet()) {
-            assertEquals(Optional.of(first.get(file.getKey())), artifacts().cached(file.getValue()));
-            assertEquals(first.get(file.getKey()), artifacts().fetch(file.getValue(), Transfer.ignored()));
+        for (Map.Entry<ChecksumSource, ReleaseFile> file :
+                downloadsByProvenance().entrySet()) {
+            assertEquals(Optional.of(first.get(file.getKey())), artifacts().findCached(file.getValue()));
+            assertEquals(first.get(file.getKey()), artifacts().fetch(file.getValue(), TransferListener.noOp()));
         }
     }
 
     @Test
-    protected void whatIsToComeIsKnownWithoutBringingIt() throws Exception {
-        for (Map.Entry<Provenance, Download> file : files().entrySet()) {
-            Expected before = artifacts().expected(file.getValue());
-            assertEquals(Optional.empty(), artifacts().cached(file.getValue()));
-            Fetched fetched = artifacts().fetch(file.getValue(), Transfer.ignored());
+    protected void reportsExpectedSizeAndChecksumWithoutDownloading() throws Exception {
+        for (Map.Entry<ChecksumSource, ReleaseFile> file :
+                downloadsByProvenance().entrySet()) {
+            DownloadInfo before = artifacts().describe(file.getValue());
+            assertEquals(Optional.empty(), artifacts().findCached(file.getValue()));
+            CachedFile fetched = artifacts().fetch(file.getValue(), TransferListener.noOp());
             assertEquals(
-                    new Expected(
-                            Optional.of(fetched.sha256()).filter(sum -> file.getKey() != Provenance.FIRST_SEEN),
+                    new DownloadInfo(
+                            Optional.of(fetched.sha256())
+                                    .filter(checksum -> file.getKey() != ChecksumSource.FIRST_SEEN),
                             Optional.of(fetched.size()),
                             file.getKey(),
                             false),
                     before);
-            assertEquals(fetched.expected(), artifacts().expected(file.getValue()));
+            assertEquals(fetched.toDownloadInfo(), artifacts().describe(file.getValue()));
         }
     }
 
     @Test
-    protected void aFileThatIsNotWhatItsSumSaysIsRefusedAndNotKept() throws Exception {
-        for (Provenance known : List.of(Provenance.PINNED, Provenance.PUBLISHED)) {
-            Download file = files().get(known);
-            corrupt(true);
+    protected void rejectsAndDiscardsFileWithWrongChecksum() throws Exception {
+        for (ChecksumSource provenance : List.of(ChecksumSource.PINNED, ChecksumSource.PUBLISHED)) {
+            ReleaseFile file = downloadsByProvenance().get(provenance);
+            setDownloadsCorrupt(true);
             Problem problem = assertThrows(
-                            ProblemException.class, () -> artifacts().fetch(file, Transfer.ignored()))
+                            ProblemException.class, () -> artifacts().fetch(file, TransferListener.noOp()))
                     .problem();
             assertEquals(ProblemCode.DOWNLOAD_CORRUPT, problem.code());
-            assertEquals(Retry.NEVER, problem.retry());
+            assertEquals(RetryHint.NEVER, problem.retry());
             assertEquals(file.url(), problem.args().get("url"));
             assertTrue(
                     problem.args().keySet().containsAll(List.of("found", "required")),
                     problem.args().toString());
-            assertEquals(Optional.empty(), artifacts().cached(file));
+            assertEquals(Optional.empty(), artifacts().findCached(file));
 
-            corrupt(false);
-            assertEquals(known, artifacts().fetch(file, Transfer.ignored()).provenance());
+            setDownloadsCorrupt(false);
+            assertEquals(
+                    provenance, artifacts().fetch(file, TransferListener.noOp()).checksumSource());
         }
     }
 
     @Test
-    protected void aDownloadThatIsStoppedIsNotThereAndIsFetchedTheNextTime() throws Exception {
-        Download file = files().get(Provenance.PINNED);
+    protected void interruptedDownloadIsNotCachedAndSucceedsOnRetry() throws Exception {
+        ReleaseFile file = downloadsByProvenance().get(ChecksumSource.PINNED);
         Thread reader = Thread.currentThread();
         AtomicBoolean stopped = new AtomicBoolean();
         assertThrows(
                 InterruptedException.class,
                 () -> artifacts().fetch(file, (bytes, total) -> {
-                    // More may come until the reader has heard it.
+                    // More progress may be reported before the reader notices the interrupt.
                     if (stopped.compareAndSet(false, true)) {
                         reader.interrupt();
                     }
                 }));
         assertFalse(Thread.interrupted());
-        assertEquals(Optional.empty(), artifacts().cached(file));
-        assertTrue(Files.exists(artifacts().fetch(file, Transfer.ignored()).file()));
+        assertEquals(Optional.empty(), artifacts().findCached(file));
+        assertTrue(Files.exists(artifacts().fetch(file, TransferListener.noOp()).file()));
     }
 }

@@ -7,139 +7,141 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.diagnosis.DnsRehearsal;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.problem.Retry;
+import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.secret.Secret;
-import dev.hearth.engine.exec.Clock;
+import dev.hearth.engine.execution.EngineClock;
 import dev.hearth.port.DnsApi;
 import dev.hearth.port.DnsApi.DnsZone;
-import dev.hearth.port.DnsApis;
-import dev.hearth.port.DnsRehearsals.Rehearsal;
-import dev.hearth.port.DnsRehearsals.Rehearsed;
-import dev.hearth.port.NameServers;
-import dev.hearth.port.NameServers.NameServer;
+import dev.hearth.port.DnsApiFactory;
+import dev.hearth.port.DnsCredentialTester.Request;
+import dev.hearth.port.DnsCredentialTester.Result;
+import dev.hearth.port.DnsLookup;
+import dev.hearth.port.DnsLookup.NameServer;
+import dev.hearth.preflight.DnsCredentialVerifier;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What every {@link DnsApis} and {@link NameServers} do together, real or played. There are the zones example.com and
- * home.example.com.
+ * Contract tests for every pair of {@link DnsApiFactory} and {@link DnsLookup}, real or simulated. The zones
+ * example.com and home.example.com must exist.
  */
 public abstract class DnsContract {
     private static final String ZONE = "home.example.com";
     private static final String NAME = "_contract." + ZONE;
 
-    protected abstract DnsApis apis();
+    protected abstract DnsApiFactory apis();
 
-    protected abstract NameServers nameServers();
+    protected abstract DnsLookup nameServers();
 
-    protected abstract Clock clock();
+    protected abstract EngineClock clock();
 
     protected abstract DnsProvider provider();
 
     protected abstract Secret credential();
 
-    /** A credential that the provider does not know, and what it says then. */
-    protected abstract Secret wrong();
+    /** Returns a credential that the provider rejects with {@link #wrongCredentialCode}. */
+    protected abstract Secret wrongCredential();
 
-    protected abstract ProblemCode wrongCode();
+    protected abstract ProblemCode wrongCredentialCode();
 
     @Test
-    protected void theLongestZoneHoldsAName() throws Exception {
+    protected void findsMostSpecificZone() throws Exception {
         try (DnsApi api = apis().open(provider(), credential())) {
-            assertEquals(ZONE, api.zoneOf(ZONE).name());
-            assertEquals(ZONE, api.zoneOf("a.b." + ZONE).name());
-            assertEquals("example.com", api.zoneOf("nothome.example.com").name());
-            ProblemException missing = assertThrows(ProblemException.class, () -> api.zoneOf("example.org"));
+            assertEquals(ZONE, api.findZone(ZONE).name());
+            assertEquals(ZONE, api.findZone("a.b." + ZONE).name());
+            assertEquals("example.com", api.findZone("nothome.example.com").name());
+            ProblemException missing = assertThrows(ProblemException.class, () -> api.findZone("example.org"));
             assertEquals(ProblemCode.DNS_ZONE_MISSING, missing.problem().code());
             assertEquals("example.org", missing.problem().args().get("domain"));
         }
     }
 
     @Test
-    protected void textsAreAddedBesideOthersAndRemovedAlone() throws Exception {
+    protected void addsAndRemovesTxtValuesIndependently() throws Exception {
         try (DnsApi api = apis().open(provider(), credential())) {
-            DnsZone zone = api.zoneOf(NAME);
-            assertEquals(List.of(), api.texts(zone, NAME));
-            api.addText(zone, NAME, "one");
-            api.addText(zone, NAME, "two words");
-            api.addText(zone, NAME, "one");
+            DnsZone zone = api.findZone(NAME);
+            assertEquals(List.of(), api.listTxtRecords(zone, NAME));
+            api.addTxtRecord(zone, NAME, "one");
+            api.addTxtRecord(zone, NAME, "two words");
+            api.addTxtRecord(zone, NAME, "one");
             assertEquals(
                     List.of("one", "two words"),
-                    api.texts(zone, NAME).stream().sorted().toList());
-            api.removeText(zone, NAME, "one");
-            api.removeText(zone, NAME, "three");
-            assertEquals(List.of("two words"), api.texts(zone, NAME));
-            api.removeText(zone, NAME, "two words");
-            assertEquals(List.of(), api.texts(zone, NAME));
+                    api.listTxtRecords(zone, NAME).stream().sorted().toList());
+            api.removeTxtRecord(zone, NAME, "one");
+            api.removeTxtRecord(zone, NAME, "three");
+            assertEquals(List.of("two words"), api.listTxtRecords(zone, NAME));
+            api.removeTxtRecord(zone, NAME, "two words");
+            assertEquals(List.of(), api.listTxtRecords(zone, NAME));
         }
     }
 
     @Test
-    protected void whatIsAddedReachesEveryServerAndLeavesAgain() throws Exception {
-        List<NameServer> servers = nameServers().authoritative(ZONE);
+    protected void propagatesChangesToEveryAuthoritativeServer() throws Exception {
+        List<NameServer> servers = nameServers().findAuthoritativeServers(ZONE);
         assertFalse(servers.isEmpty());
         try (DnsApi api = apis().open(provider(), credential())) {
-            DnsZone zone = api.zoneOf(NAME);
-            api.addText(zone, NAME, "seen");
+            DnsZone zone = api.findZone(NAME);
+            api.addTxtRecord(zone, NAME, "seen");
             for (NameServer server : servers) {
-                until(server, List.of("seen"));
+                awaitTxtValues(server, List.of("seen"));
             }
-            assertEquals(List.of("seen"), nameServers().resolvedTexts(NAME));
-            api.removeText(zone, NAME, "seen");
+            assertEquals(List.of("seen"), nameServers().resolveTxt(NAME));
+            api.removeTxtRecord(zone, NAME, "seen");
             for (NameServer server : servers) {
-                until(server, List.of());
+                awaitTxtValues(server, List.of());
             }
         }
     }
 
     @Test
-    protected void aNameThatNobodyIsAskedForIsNotDelegated() {
+    protected void reportsUndelegatedName() {
         ProblemException problem =
-                assertThrows(ProblemException.class, () -> nameServers().authoritative("nowhere." + ZONE));
+                assertThrows(ProblemException.class, () -> nameServers().findAuthoritativeServers("nowhere." + ZONE));
         assertEquals(ProblemCode.DNS_NOT_DELEGATED, problem.problem().code());
         assertEquals(ZONE, problem.problem().args().get("found"));
     }
 
     @Test
-    protected void aWrongCredentialIsNamedAndNothingIsTriedAgain() throws Exception {
-        try (DnsApi api = apis().open(provider(), wrong())) {
-            ProblemException problem = assertThrows(ProblemException.class, () -> api.zoneOf(ZONE));
-            assertEquals(wrongCode(), problem.problem().code());
-            assertEquals(Retry.AFTER_FIX, problem.problem().retry());
+    protected void reportsWrongCredentialAsNotRetryable() throws Exception {
+        try (DnsApi api = apis().open(provider(), wrongCredential())) {
+            ProblemException problem = assertThrows(ProblemException.class, () -> api.findZone(ZONE));
+            assertEquals(wrongCredentialCode(), problem.problem().code());
+            assertEquals(RetryHint.AFTER_FIX, problem.problem().retry());
         }
     }
 
     @Test
-    protected void aRehearsalShowsTheRecordEverywhereAndLeavesNothing() throws Exception {
-        Rehearsal rehearsal = new Rehearsal(
+    protected void credentialCheckSeesRecordOnEveryServerAndRemovesIt() throws Exception {
+        Request request = new Request(
                 provider(),
                 credential(),
                 "lab." + ZONE,
                 "letsencrypt.org",
                 Duration.ofMinutes(1),
                 Duration.ofMillis(200));
-        Rehearsed rehearsed = new DnsRehearsal(apis(), nameServers(), clock()::now, clock()::sleep)
-                .rehearse(rehearsal, (sights, after) -> {});
-        assertEquals(ZONE, rehearsed.zone().name());
+        Result result = new DnsCredentialVerifier(apis(), nameServers(), clock()::now, clock()::sleep)
+                .test(request, (observations, after) -> {});
+        assertEquals(ZONE, result.zone().name());
         assertEquals(
-                nameServers().authoritative(ZONE),
-                rehearsed.sights().stream().map(sight -> sight.server()).toList());
-        assertTrue(rehearsed.evidence().startsWith("seen at ns1."));
-        assertNull(rehearsed.split());
+                nameServers().findAuthoritativeServers(ZONE),
+                result.servers().stream()
+                        .map(observation -> observation.server())
+                        .toList());
+        assertTrue(result.evidence().startsWith("seen at ns1."));
+        assertNull(result.splitHorizon());
         try (DnsApi api = apis().open(provider(), credential())) {
-            assertEquals(List.of(), api.texts(rehearsed.zone(), rehearsal.name()));
+            assertEquals(List.of(), api.listTxtRecords(result.zone(), request.recordName()));
         }
     }
 
-    private void until(NameServer server, List<String> texts) throws Exception {
-        long end = System.nanoTime() + Duration.ofSeconds(20).toNanos();
-        while (!nameServers().texts(server, NAME).equals(texts)) {
-            assertTrue(System.nanoTime() < end, () -> server + " never had " + texts);
+    private void awaitTxtValues(NameServer server, List<String> expected) throws Exception {
+        long deadline = System.nanoTime() + Duration.ofSeconds(20).toNanos();
+        while (!nameServers().queryTxt(server, NAME).equals(expected)) {
+            assertTrue(System.nanoTime() < deadline, () -> server + " never had " + expected);
             clock().sleep(Duration.ofMillis(100));
         }
     }

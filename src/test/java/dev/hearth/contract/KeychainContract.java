@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link Keychain} does, of a system or played. */
+/** Contract tests for every {@link Keychain}, real or simulated. */
 public abstract class KeychainContract {
     private static final Map<SecretRef, Secret> PASSWORDS = Map.of(
             new SecretRef("sudo-password"),
@@ -25,48 +25,48 @@ public abstract class KeychainContract {
 
     protected abstract Keychain keychain() throws Exception;
 
-    /** From now on it gives and takes nothing. */
+    /** Locks the keychain, so that reads and writes fail from then on. */
     protected abstract void lock() throws Exception;
 
     @Test
-    protected void nothingIsKeptThatNobodyWants() throws Exception {
-        assertFalse(keychain().keeps("home"));
+    protected void storesNothingByDefault() throws Exception {
+        assertFalse(keychain().isEnabledFor("home"));
         assertEquals(Optional.empty(), keychain().read("home"));
         keychain().remove("home");
     }
 
     @Test
-    protected void aClustersPasswordsAreReadAsTheyWereKeptUntilTheyAreRemoved() throws Exception {
-        keychain().keep("home", PASSWORDS);
-        keychain().keep("cabin", Map.of());
-        assertTrue(keychain().keeps("home"));
+    protected void storesReplacesAndRemovesSecretsPerCluster() throws Exception {
+        keychain().store("home", PASSWORDS);
+        keychain().store("cabin", Map.of());
+        assertTrue(keychain().isEnabledFor("home"));
         assertEquals(Optional.of(PASSWORDS), keychain().read("home"));
         assertEquals(Optional.of(Map.of()), keychain().read("cabin"));
-        keychain().keep("home", Map.of(SecretRef.gitToken(), Secret.of("later")));
+        keychain().store("home", Map.of(SecretRef.gitToken(), Secret.of("later")));
         assertEquals(
                 Optional.of(Map.of(SecretRef.gitToken(), Secret.of("later"))),
                 keychain().read("home"),
                 "nothing is left of what was kept before");
         keychain().remove("home");
-        assertFalse(keychain().keeps("home"));
+        assertFalse(keychain().isEnabledFor("home"));
         assertEquals(Optional.empty(), keychain().read("home"));
-        assertTrue(keychain().keeps("cabin"));
+        assertTrue(keychain().isEnabledFor("cabin"));
     }
 
     @Test
-    protected void aLockedOneIsNamedAndAskedOnlyForWhatIsWanted() throws Exception {
-        keychain().keep("home", PASSWORDS);
+    protected void reportsLockedKeychainOnlyWhenAccessIsNeeded() throws Exception {
+        keychain().store("home", PASSWORDS);
         lock();
-        assertTrue(keychain().keeps("home"));
+        assertTrue(keychain().isEnabledFor("home"));
         assertEquals(Optional.empty(), keychain().read("cabin"));
-        assertEquals(ProblemCode.KEYCHAIN_SILENT, code(() -> keychain().read("home")));
-        assertEquals(ProblemCode.KEYCHAIN_SILENT, code(() -> keychain().keep("cabin", PASSWORDS)));
-        assertFalse(keychain().keeps("cabin"), "what was not kept is not looked for");
-        assertEquals(ProblemCode.KEYCHAIN_SILENT, code(() -> keychain().remove("home")));
-        assertFalse(keychain().keeps("home"), "nobody wants it any more");
+        assertEquals(ProblemCode.KEYCHAIN_SILENT, problemCodeOf(() -> keychain().read("home")));
+        assertEquals(ProblemCode.KEYCHAIN_SILENT, problemCodeOf(() -> keychain().store("cabin", PASSWORDS)));
+        assertFalse(keychain().isEnabledFor("cabin"), "what was not kept is not looked for");
+        assertEquals(ProblemCode.KEYCHAIN_SILENT, problemCodeOf(() -> keychain().remove("home")));
+        assertFalse(keychain().isEnabledFor("home"), "nobody wants it any more");
     }
 
-    private static ProblemCode code(org.junit.jupiter.api.function.Executable task) {
+    private static ProblemCode problemCodeOf(org.junit.jupiter.api.function.Executable task) {
         ProblemException thrown = assertThrows(ProblemException.class, task);
         assertFalse(thrown.toString().contains("canary"));
         return thrown.problem().code();

@@ -7,100 +7,112 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.net.Ipv4;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.port.Network;
-import dev.hearth.port.Network.ApiAnswer;
-import dev.hearth.port.Network.Reach;
-import dev.hearth.port.Network.WebAnswer;
-import dev.hearth.port.Network.WebPage;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.LocalNetwork.ApiPingResult;
+import dev.hearth.port.LocalNetwork.HttpResult;
+import dev.hearth.port.LocalNetwork.HttpTarget;
+import dev.hearth.port.LocalNetwork.TcpProbeResult;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link Network} says, real or played, of who listens, who refuses and who is silent. */
+/** Contract tests for every {@link LocalNetwork}, real or simulated, covering open, closed and unresponsive ports. */
 public abstract class NetworkContract {
-    private static final Duration LONG = Duration.ofSeconds(20);
-    private static final Duration SHORT = Duration.ofMillis(300);
-
-    /** @param network with the API's and the web's ports where that place has them */
-    public record At(Network network, Ipv4 address, int port) {}
-
-    protected abstract At open() throws Exception;
-
-    protected abstract At refusing() throws Exception;
-
-    /** Nothing comes back. */
-    protected abstract At silent() throws Exception;
-
-    /** Where k3s answers at the API's port, with a certificate that names {@code node1}. */
-    protected abstract At k3s() throws Exception;
-
-    /** Where something else answers at the API's port. */
-    protected abstract At somethingElse() throws Exception;
+    private static final Duration LONG_TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration SHORT_TIMEOUT = Duration.ofMillis(300);
 
     /**
-     * Where a web server sends {@code http://app.example.com/} to https, and shows a certificate that nobody trusts.
+     * An address and port to probe.
+     *
+     * @param network a network configured with the API and web ports of that endpoint
      */
-    protected abstract At web() throws Exception;
+    public record TestEndpoint(LocalNetwork network, Ipv4 address, int port) {}
+
+    protected abstract TestEndpoint openEndpoint() throws Exception;
+
+    protected abstract TestEndpoint refusingEndpoint() throws Exception;
+
+    /** Returns an endpoint that never responds. */
+    protected abstract TestEndpoint unresponsiveEndpoint() throws Exception;
+
+    /** Returns an endpoint where k3s serves the API port, with a certificate for {@code node1}. */
+    protected abstract TestEndpoint k3sEndpoint() throws Exception;
+
+    /** Returns an endpoint where another service uses the API port. */
+    protected abstract TestEndpoint otherServiceEndpoint() throws Exception;
+
+    /**
+     * Returns an endpoint where a web server redirects {@code http://app.example.com/} to HTTPS and presents an
+     * untrusted certificate.
+     */
+    protected abstract TestEndpoint webEndpoint() throws Exception;
 
     @Test
-    protected void whoListensIsOpen() throws Exception {
-        Reach reach = open().network().tcp(open().address(), open().port(), LONG);
-        assertEquals(Reach.State.OPEN, reach.state());
-        assertNotNull(reach.rtt());
+    protected void reportsListeningPortAsOpen() throws Exception {
+        TcpProbeResult result = openEndpoint()
+                .network()
+                .probeTcp(openEndpoint().address(), openEndpoint().port(), LONG_TIMEOUT);
+        assertEquals(TcpProbeResult.State.OPEN, result.state());
+        assertNotNull(result.rtt());
     }
 
     @Test
-    protected void whoIsThereAndDoesNotListenRefuses() throws Exception {
-        At at = refusing();
-        Reach reach = at.network().tcp(at.address(), at.port(), LONG);
-        assertEquals(Reach.State.REFUSED, reach.state());
-        assertNotNull(reach.rtt());
+    protected void reportsClosedPortAsRefused() throws Exception {
+        TestEndpoint endpoint = refusingEndpoint();
+        TcpProbeResult result = endpoint.network().probeTcp(endpoint.address(), endpoint.port(), LONG_TIMEOUT);
+        assertEquals(TcpProbeResult.State.REFUSED, result.state());
+        assertNotNull(result.rtt());
     }
 
     @Test
-    protected void whoIsNotThereIsSilent() throws Exception {
-        At at = silent();
-        Reach reach = at.network().tcp(at.address(), at.port(), SHORT);
-        assertEquals(Reach.State.SILENT, reach.state());
-        assertNull(reach.rtt());
+    protected void timesOutOnUnreachableHost() throws Exception {
+        TestEndpoint endpoint = unresponsiveEndpoint();
+        TcpProbeResult result = endpoint.network().probeTcp(endpoint.address(), endpoint.port(), SHORT_TIMEOUT);
+        assertEquals(TcpProbeResult.State.SILENT, result.state());
+        assertNull(result.rtt());
     }
 
     @Test
-    protected void k3sPongsAndShowsItsCertificateAndTheSumOfItsAuthority() throws Exception {
-        At at = k3s();
-        ApiAnswer answer = at.network().api(at.address(), LONG).orElseThrow();
-        assertTrue(answer.pong());
-        assertTrue(answer.sans().contains("node1"), answer.sans().toString());
-        assertTrue(answer.caSha256().matches("[0-9a-f]{64}"), answer.caSha256());
+    protected void returnsPongSansAndCaChecksumOfK3sServer() throws Exception {
+        TestEndpoint endpoint = k3sEndpoint();
+        ApiPingResult response =
+                endpoint.network().pingApi(endpoint.address(), LONG_TIMEOUT).orElseThrow();
+        assertTrue(response.pong());
+        assertTrue(response.sans().contains("node1"), response.sans().toString());
+        assertTrue(response.caSha256().matches("[0-9a-f]{64}"), response.caSha256());
     }
 
     @Test
-    protected void somethingElseAtTheApisPortIsNamed() throws Exception {
-        At at = somethingElse();
+    protected void reportsOtherServiceOnApiPort() throws Exception {
+        TestEndpoint endpoint = otherServiceEndpoint();
         Problem problem = assertThrows(
-                        ProblemException.class, () -> at.network().api(at.address(), LONG))
+                        ProblemException.class, () -> endpoint.network().pingApi(endpoint.address(), LONG_TIMEOUT))
                 .problem();
         assertEquals(ProblemCode.API_NOT_KUBERNETES, problem.code());
-        assertEquals(at.address().toString(), problem.args().get("address"));
+        assertEquals(endpoint.address().toString(), problem.args().get("address"));
         assertEquals("HTTP 200 text/html", problem.args().get("found"));
     }
 
     @Test
-    protected void nobodyAtTheApisPortIsNoAnswer() throws Exception {
-        assertEquals(Optional.empty(), refusing().network().api(refusing().address(), LONG));
-        assertEquals(Optional.empty(), silent().network().api(silent().address(), SHORT));
+    protected void returnsEmptyWhenApiPortDoesNotRespond() throws Exception {
+        assertEquals(
+                Optional.empty(),
+                refusingEndpoint().network().pingApi(refusingEndpoint().address(), LONG_TIMEOUT));
+        assertEquals(
+                Optional.empty(),
+                unresponsiveEndpoint().network().pingApi(unresponsiveEndpoint().address(), SHORT_TIMEOUT));
     }
 
     @Test
-    protected void aWebServerAnswersByHostAndShowsItsCertificate() throws Exception {
-        At at = web();
-        WebAnswer plain = at.network()
-                .web(new WebPage(at.address(), "app.example.com", false, "/"), LONG)
+    protected void returnsWebResponseAndCertificateForHost() throws Exception {
+        TestEndpoint endpoint = webEndpoint();
+        HttpResult plain = endpoint.network()
+                .httpGet(new HttpTarget(endpoint.address(), "app.example.com", false, "/"), LONG_TIMEOUT)
                 .orElseThrow();
         assertEquals(308, plain.status());
         assertEquals(
@@ -108,28 +120,30 @@ public abstract class NetworkContract {
                 Map.of("location", plain.headers().get("location")));
         assertEquals(Optional.empty(), plain.certificate());
 
-        Network.Shown shown = at.network()
-                .web(new WebPage(at.address(), "app.example.com", true, "/"), LONG)
+        LocalNetwork.ServerCertificate certificate = endpoint.network()
+                .httpGet(new HttpTarget(endpoint.address(), "app.example.com", true, "/"), LONG_TIMEOUT)
                 .orElseThrow()
                 .certificate()
                 .orElseThrow();
-        assertEquals("TRAEFIK DEFAULT CERT", shown.issuer());
-        assertEquals(false, shown.trusted());
-        assertTrue(shown.notAfter().isAfter(java.time.Instant.now()));
+        assertEquals("TRAEFIK DEFAULT CERT", certificate.issuer());
+        assertEquals(false, certificate.trusted());
+        assertTrue(certificate.notAfter().isAfter(java.time.Instant.now()));
     }
 
     @Test
-    protected void nobodyAtTheWebsPortsIsNoAnswer() throws Exception {
-        At at = refusing();
+    protected void returnsEmptyWhenWebPortsAreClosed() throws Exception {
+        TestEndpoint endpoint = refusingEndpoint();
         for (boolean tls : new boolean[] {false, true}) {
             assertEquals(
-                    Optional.empty(), at.network().web(new WebPage(at.address(), "app.example.com", tls, "/"), SHORT));
+                    Optional.empty(),
+                    endpoint.network()
+                            .httpGet(new HttpTarget(endpoint.address(), "app.example.com", tls, "/"), SHORT_TIMEOUT));
         }
     }
 
     @Test
-    protected void anAddressIsItself() throws Exception {
+    protected void resolvesLiteralAddressToItself() throws Exception {
         Ipv4 address = Ipv4.of("192.168.5.77");
-        assertEquals(Optional.of(address), open().network().resolve("192.168.5.77"));
+        assertEquals(Optional.of(address), openEndpoint().network().resolve("192.168.5.77"));
     }
 }

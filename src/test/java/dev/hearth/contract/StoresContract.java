@@ -7,14 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.Health;
-import dev.hearth.domain.cluster.LastLook;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.ClusterStore;
-import dev.hearth.port.Kubeconfigs;
+import dev.hearth.port.KubeconfigStore;
 import dev.hearth.port.SecretStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every {@link ClusterStore}, {@link SecretStore} and {@link Kubeconfigs} does, real or played. */
+/**
+ * Contract tests for every {@link ClusterStore}, {@link SecretStore} and {@link KubeconfigStore}, real or simulated.
+ */
 public abstract class StoresContract {
     private static final Secret KUBECONFIG = Secret.of("""
             apiVersion: v1
@@ -38,28 +40,28 @@ public abstract class StoresContract {
             """);
 
     @TempDir
-    protected Path desktop;
+    protected Path workstationFolder;
 
     protected abstract ClusterStore clusters();
 
     protected abstract SecretStore secrets();
 
-    protected abstract Kubeconfigs kubeconfigs();
+    protected abstract KubeconfigStore kubeconfigs();
 
     @Test
-    protected void draftsAreKeptByNameUntilTheyAreForgotten() throws Exception {
+    protected void storesDraftsAndBuildTimeByName() throws Exception {
         ClusterStore clusters = clusters();
         ClusterDraft home = ClusterDraft.empty().withName("home").withAccepted(Set.of("node1/res.mem"));
         assertEquals(List.of(), clusters.list());
         clusters.save(home);
         clusters.save(ClusterDraft.empty());
-        clusters.built("home", Instant.EPOCH);
+        clusters.markBuilt("home", Instant.EPOCH);
 
         assertEquals(home, clusters.load("home"));
         assertEquals(ClusterDraft.empty(), clusters.load(""));
         assertEquals(
                 Set.of("", "home"),
-                clusters.list().stream().map(ClusterStore.Saved::name).collect(Collectors.toSet()));
+                clusters.list().stream().map(ClusterStore.StoredCluster::name).collect(Collectors.toSet()));
         assertEquals(
                 Optional.of(Instant.EPOCH),
                 clusters.list().stream()
@@ -67,41 +69,44 @@ public abstract class StoresContract {
                         .findFirst()
                         .orElseThrow()
                         .builtAt());
-        clusters.removed("home");
-        clusters.removed("never");
+        clusters.markRemoved("home");
+        clusters.markRemoved("never");
         assertTrue(clusters.list().stream().allMatch(saved -> saved.builtAt().isEmpty()), "it stands no more");
         assertEquals(
                 ProblemCode.STORE_MISSING,
                 assertThrows(ProblemException.class, () -> clusters.load("never"))
                         .problem()
                         .code());
-        assertEquals(List.of(), clusters.unread());
+        assertEquals(List.of(), clusters.loadProblems());
     }
 
     @Test
-    protected void howAClusterWasFoundIsKeptWhileItStands() throws Exception {
+    protected void keepsLastHealthCheckOnlyForCurrentBuild() throws Exception {
         ClusterStore clusters = clusters();
-        LastLook look = new LastLook(Instant.EPOCH.plusSeconds(60), Health.Level.DEGRADED, 2, 3);
-        clusters.looked("never", look);
+        LastHealthCheck healthCheck =
+                new LastHealthCheck(Instant.EPOCH.plusSeconds(60), ClusterHealth.Level.DEGRADED, 2, 3);
+        clusters.recordHealthCheck("never", healthCheck);
         clusters.save(ClusterDraft.empty().withName("home"));
-        clusters.looked("home", look);
-        clusters.built("home", Instant.EPOCH);
+        clusters.recordHealthCheck("home", healthCheck);
+        clusters.markBuilt("home", Instant.EPOCH);
         assertEquals(
                 List.of(Optional.empty()),
-                clusters.list().stream().map(ClusterStore.Saved::looked).toList(),
+                clusters.list().stream()
+                        .map(ClusterStore.StoredCluster::lastHealthCheck)
+                        .toList(),
                 "it did not stand then");
 
-        clusters.looked("home", look);
-        assertEquals(Optional.of(look), clusters.list().getFirst().looked());
-        clusters.built("home", look.at().plusSeconds(1));
-        assertEquals(Optional.empty(), clusters.list().getFirst().looked(), "it was built anew since");
-        clusters.removed("home");
-        clusters.built("home", Instant.EPOCH);
-        assertEquals(Optional.empty(), clusters.list().getFirst().looked(), "that was another");
+        clusters.recordHealthCheck("home", healthCheck);
+        assertEquals(Optional.of(healthCheck), clusters.list().getFirst().lastHealthCheck());
+        clusters.markBuilt("home", healthCheck.checkedAt().plusSeconds(1));
+        assertEquals(Optional.empty(), clusters.list().getFirst().lastHealthCheck(), "it was built anew since");
+        clusters.markRemoved("home");
+        clusters.markBuilt("home", Instant.EPOCH);
+        assertEquals(Optional.empty(), clusters.list().getFirst().lastHealthCheck(), "that was another");
     }
 
     @Test
-    protected void aDraftTakesItsFolderAlongToItsNewName() throws Exception {
+    protected void renameMovesClusterFolder() throws Exception {
         ClusterStore clusters = clusters();
         clusters.create(ClusterDraft.empty());
         Files.writeString(clusters.folder("").resolve("lock.yaml"), "sums: {}\n");
@@ -111,17 +116,17 @@ public abstract class StoresContract {
 
         assertEquals(
                 List.of("home"),
-                clusters.list().stream().map(ClusterStore.Saved::name).toList());
+                clusters.list().stream().map(ClusterStore.StoredCluster::name).toList());
         assertEquals(home, clusters.load("home"));
         assertTrue(Files.exists(clusters.folder("home").resolve("lock.yaml")));
         assertFalse(Files.exists(clusters.folder("").resolve("lock.yaml")));
-        assertEquals(ProblemCode.STORE_MISSING, code(() -> clusters.rename("", home)));
+        assertEquals(ProblemCode.STORE_MISSING, problemCodeOf(() -> clusters.rename("", home)));
         clusters.rename("home", home.withName(" home "));
         assertEquals(" home ", clusters.load("home").name());
     }
 
     @Test
-    protected void nothingIsSavedOverAnotherCluster() throws Exception {
+    protected void doesNotOverwriteAnotherCluster() throws Exception {
         ClusterStore clusters = clusters();
         ClusterDraft home = ClusterDraft.empty().withName("home").withAccepted(Set.of("node1/res.mem"));
         ClusterDraft attic = ClusterDraft.empty().withName("attic");
@@ -130,66 +135,70 @@ public abstract class StoresContract {
 
         assertEquals(
                 ProblemCode.STORE_NAME_TAKEN,
-                code(() -> clusters.create(ClusterDraft.empty().withName("home"))));
+                problemCodeOf(() -> clusters.create(ClusterDraft.empty().withName("home"))));
         assertEquals(
                 ProblemCode.STORE_NAME_TAKEN,
-                code(() -> clusters.create(ClusterDraft.empty().withName(" home"))));
-        assertEquals(ProblemCode.STORE_NAME_TAKEN, code(() -> clusters.rename("attic", attic.withName("home"))));
+                problemCodeOf(() -> clusters.create(ClusterDraft.empty().withName(" home"))));
+        assertEquals(
+                ProblemCode.STORE_NAME_TAKEN, problemCodeOf(() -> clusters.rename("attic", attic.withName("home"))));
         assertEquals(home, clusters.load("home"));
         assertEquals(attic, clusters.load("attic"));
-        // A folder that a run from a plan file made, without a draft.
+        // A run from a plan file creates a folder without a draft.
         Files.writeString(clusters.folder("shed").resolve("kubeconfig"), "not ours");
-        assertEquals(ProblemCode.STORE_NAME_TAKEN, code(() -> clusters.rename("attic", attic.withName("shed"))));
+        assertEquals(
+                ProblemCode.STORE_NAME_TAKEN, problemCodeOf(() -> clusters.rename("attic", attic.withName("shed"))));
         assertEquals(attic, clusters.load("attic"));
         assertEquals("not ours", Files.readString(clusters.folder("shed").resolve("kubeconfig")));
     }
 
     @Test
-    protected void aClusterThatWasBegunToBeBuiltKeepsItsName() throws Exception {
-        for (String trace : List.of("journal.jsonl", "kubeconfig")) {
+    protected void rejectsRenameAfterBuildHasStarted() throws Exception {
+        for (String runFile : List.of("journal.jsonl", "kubeconfig")) {
             ClusterStore clusters = clusters();
-            ClusterDraft draft = ClusterDraft.empty().withName("with-" + trace.substring(0, 4));
+            ClusterDraft draft = ClusterDraft.empty().withName("with-" + runFile.substring(0, 4));
             clusters.save(draft);
-            Files.writeString(clusters.folder(draft.name()).resolve(trace), "{}");
+            Files.writeString(clusters.folder(draft.name()).resolve(runFile), "{}");
             assertEquals(
-                    ProblemCode.CLUSTER_NAME_FIXED, code(() -> clusters.rename(draft.name(), draft.withName("other"))));
+                    ProblemCode.CLUSTER_NAME_FIXED,
+                    problemCodeOf(() -> clusters.rename(draft.name(), draft.withName("other"))));
             assertEquals(draft, clusters.load(draft.name()));
         }
         ClusterStore clusters = clusters();
         ClusterDraft built = ClusterDraft.empty().withName("built");
         clusters.save(built);
-        clusters.built("built", Instant.EPOCH);
-        assertEquals(ProblemCode.CLUSTER_NAME_FIXED, code(() -> clusters.rename("built", built.withName("other"))));
-        assertEquals(ProblemCode.STORE_MISSING, code(() -> clusters.load("other")));
+        clusters.markBuilt("built", Instant.EPOCH);
+        assertEquals(
+                ProblemCode.CLUSTER_NAME_FIXED, problemCodeOf(() -> clusters.rename("built", built.withName("other"))));
+        assertEquals(ProblemCode.STORE_MISSING, problemCodeOf(() -> clusters.load("other")));
     }
 
-    private static ProblemCode code(org.junit.jupiter.api.function.Executable call) {
+    private static ProblemCode problemCodeOf(org.junit.jupiter.api.function.Executable call) {
         return assertThrows(ProblemException.class, call).problem().code();
     }
 
     @Test
-    protected void eachClusterHasAFolderOfItsOwn() throws Exception {
+    protected void givesEachClusterItsOwnFolder() throws Exception {
         ClusterStore clusters = clusters();
         assertTrue(Files.isDirectory(clusters.folder("home")));
         assertEquals(clusters.folder("home"), clusters.folder("home"));
         assertFalse(clusters.folder("home").equals(clusters.folder("Home")));
         assertFalse(clusters.folder("../x").startsWith(clusters.folder("home")));
-        assertTrue(clusters.folder("../x").normalize().startsWith(desktop));
+        assertTrue(clusters.folder("../x").normalize().startsWith(workstationFolder));
     }
 
     @Test
-    protected void secretsAreThereUntilTheyAreForgotten() {
+    protected void storesSecretsUntilRemoved() {
         SecretRef ref = SecretRef.checkPassphrase();
         assertEquals(Optional.empty(), secrets().find(ref));
         secrets().put(ref, Secret.of("one"));
         secrets().put(ref, Secret.of("two"));
         assertEquals(Optional.of(Secret.of("two")), secrets().find(ref));
-        secrets().forget(ref);
+        secrets().remove(ref);
         assertEquals(Optional.empty(), secrets().find(ref));
     }
 
     @Test
-    protected void aContextIsThereOnceItIsMerged() throws Exception {
+    protected void containsContextAfterMerge() throws Exception {
         Path file = kubeconfigs().defaultFile();
         assertTrue(file.endsWith(Path.of(".kube", "config")), file.toString());
         assertFalse(kubeconfigs().contains(file, "home", KUBECONFIG));

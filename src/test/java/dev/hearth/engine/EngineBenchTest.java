@@ -3,14 +3,14 @@ package dev.hearth.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.adapter.store.FileJournal;
-import dev.hearth.engine.exec.Clock;
-import dev.hearth.engine.exec.Engine;
-import dev.hearth.engine.exec.Journal;
-import dev.hearth.engine.exec.MemoryJournal;
+import dev.hearth.adapter.storage.FileJournal;
+import dev.hearth.engine.execution.Engine;
+import dev.hearth.engine.execution.EngineClock;
+import dev.hearth.engine.execution.InMemoryJournal;
+import dev.hearth.engine.execution.Journal;
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.run.Event;
-import dev.hearth.engine.run.Limits;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What the engine itself costs a step: steps that do nothing, eight at a time or in one chain; the best of five.
- * Prints, asserts no times.
+ * Measures the engine's overhead per step with no-op steps, eight at a time or in one chain, as the best of five
+ * rounds. It prints the results and asserts no timings.
  */
 @Tag("bench")
 class EngineBenchTest {
@@ -31,43 +31,47 @@ class EngineBenchTest {
     @TempDir
     Path folder;
 
-    private int files;
+    private int journalCount;
 
-    private interface Journals {
+    private interface JournalFactory {
         Journal open() throws Exception;
     }
 
-    private static Plan plan(int size, int lanes, boolean acting) {
+    private static Plan plan(int size, int lanes, boolean applying) {
         List<TestStep> steps = new ArrayList<>();
         IntFunction<String> name = number -> "s" + number;
         for (int i = 0; i < size; i++) {
             String[] after = i < lanes ? new String[0] : new String[] {name.apply(i - lanes)};
-            steps.add(acting ? TestStep.acting(name.apply(i), after) : TestStep.ready(name.apply(i), after));
+            steps.add(
+                    applying ? TestStep.needingApply(name.apply(i), after) : TestStep.satisfied(name.apply(i), after));
         }
         return Plan.of(steps, true);
     }
 
-    private static double run(int size, int lanes, boolean acting, Journals journals) throws Exception {
+    private static double measureEngine(int size, int lanes, boolean applying, JournalFactory journalFactory)
+            throws Exception {
         double best = Double.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {
-            Plan plan = plan(size, lanes, acting);
-            Journal journal = journals.open();
+            Plan plan = plan(size, lanes, applying);
+            Journal journal = journalFactory.open();
             long start = System.nanoTime();
             assertEquals(
-                    Event.Outcome.READY,
-                    new Engine(Clock.system(), new Limits(lanes, Limits.usual().grace()))
-                            .start(plan, Event.Mode.APPLY, journal, entry -> {}, line -> {})
+                    RunEvent.Outcome.READY,
+                    new Engine(
+                                    EngineClock.system(),
+                                    new RunLimits(lanes, RunLimits.defaults().gracePeriod()))
+                            .start(plan, RunEvent.Mode.APPLY, journal, entry -> {}, line -> {})
                             .await());
             best = Math.min(best, (System.nanoTime() - start) / 1e6 / size);
-            if (journal instanceof AutoCloseable open) {
-                open.close();
+            if (journal instanceof AutoCloseable closeable) {
+                closeable.close();
             }
         }
         return best;
     }
 
-    /** The same threads without an engine: each lane starts one after the other. */
-    private static double bare(int size, int lanes) throws Exception {
+    /** Measures the baseline without an engine: each lane starts its threads one after another. */
+    private static double measureBareThreads(int size, int lanes) throws Exception {
         double best = Double.MAX_VALUE;
         for (int round = 0; round < ROUNDS; round++) {
             long start = System.nanoTime();
@@ -92,26 +96,26 @@ class EngineBenchTest {
     }
 
     @Test
-    void overheadOfAStep() throws Exception {
-        Journals disk = () -> FileJournal.open(folder.resolve("journal-" + files++ + ".jsonl"));
+    void measuresOverheadPerStep() throws Exception {
+        JournalFactory disk = () -> FileJournal.open(folder.resolve("journal-" + journalCount++ + ".jsonl"));
         for (int lanes : new int[] {8, 1}) {
             for (int size : lanes == 1 ? new int[] {1_000} : new int[] {1_000, 10_000}) {
-                double bare = bare(size, lanes);
-                for (boolean acting : new boolean[] {false, true}) {
-                    double memory = run(size, lanes, acting, MemoryJournal::new);
-                    double file = run(size, lanes, acting, disk);
+                double baseline = measureBareThreads(size, lanes);
+                for (boolean applying : new boolean[] {false, true}) {
+                    double memory = measureEngine(size, lanes, applying, InMemoryJournal::new);
+                    double file = measureEngine(size, lanes, applying, disk);
                     System.out.printf(
                             Locale.ROOT,
                             "%6d steps, %d at a time, that %-9s: %.4f ms a step with the journal in memory, %.4f ms on the disk; "
                                     + "bare threads %.4f ms (%.0fx, %.0fx)%n",
                             size,
                             lanes,
-                            acting ? "act" : "only look",
+                            applying ? "act" : "only look",
                             memory,
                             file,
-                            bare,
-                            memory / bare,
-                            file / bare);
+                            baseline,
+                            memory / baseline,
+                            file / baseline);
                 }
             }
         }

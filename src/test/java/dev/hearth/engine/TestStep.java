@@ -3,84 +3,87 @@ package dev.hearth.engine;
 
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
-import dev.hearth.engine.plan.Lock;
-import dev.hearth.engine.plan.Patience;
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.plan.Probe;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepLock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** A step of two lambdas. */
-public record TestStep(StepInfo info, Look look, Act deed) implements Step {
-    /** How a test step probes. */
-    public interface Look {
-        Probe at(StepContext context) throws ProblemException, InterruptedException;
+/** A step whose probe and apply operations are lambdas. */
+public record TestStep(StepInfo info, ProbeFunction probeFunction, ApplyFunction applyFunction) implements Step {
+    /** The probe operation of a test step. */
+    public interface ProbeFunction {
+        ProbeResult probe(StepContext context) throws ProblemException, InterruptedException;
     }
 
-    /** How a test step acts. */
-    public interface Act {
-        void on(StepContext context) throws ProblemException, InterruptedException;
+    /** The apply operation of a test step. */
+    public interface ApplyFunction {
+        void apply(StepContext context) throws ProblemException, InterruptedException;
     }
 
-    public static StepInfo info(String id, String... after) {
+    public static StepInfo info(String id, String... dependencies) {
         return new StepInfo(
                 StepId.of(id),
                 "test",
                 null,
-                Stream.of(after).map(on -> Edge.hard(StepId.of(on), "test")).toList(),
+                Stream.of(dependencies)
+                        .map(dependency -> Edge.hard(StepId.of(dependency), "test"))
+                        .toList(),
                 Set.of(),
-                patience());
+                defaultRetryPolicy());
     }
 
-    public static Patience patience() {
-        return new Patience("the world", Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(10), 3);
+    public static RetryPolicy defaultRetryPolicy() {
+        return new RetryPolicy("the world", Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(10), 3);
     }
 
-    /** Satisfied at once. */
-    public static TestStep ready(String id, String... after) {
-        return new TestStep(info(id, after), context -> Probe.satisfied("there"), context -> {});
+    /** Returns a step that is already satisfied. */
+    public static TestStep satisfied(String id, String... dependencies) {
+        return new TestStep(info(id, dependencies), context -> ProbeResult.satisfied("there"), context -> {});
     }
 
-    /** Needed until it has acted. */
-    public static TestStep acting(String id, String... after) {
+    /** Returns a step that is needed until it has been applied. */
+    public static TestStep needingApply(String id, String... dependencies) {
         boolean[] done = new boolean[1];
         return new TestStep(
-                info(id, after),
-                context -> done[0] ? Probe.satisfied("made") : Probe.needed("missing"),
+                info(id, dependencies),
+                context -> done[0] ? ProbeResult.satisfied("made") : ProbeResult.needed("missing"),
                 context -> done[0] = true);
     }
 
-    public static TestStep of(String id, Look look, Act act, String... after) {
-        return new TestStep(info(id, after), look, act);
+    public static TestStep of(String id, ProbeFunction probeFunction, ApplyFunction action, String... dependencies) {
+        return new TestStep(info(id, dependencies), probeFunction, action);
     }
 
-    public TestStep locking(Lock... locks) {
-        return with(
-                new StepInfo(info.id(), info.component(), info.node(), info.edges(), Set.of(locks), info.patience()));
+    public TestStep withLocks(StepLock... locks) {
+        return withInfo(new StepInfo(
+                info.id(), info.component(), info.node(), info.edges(), Set.of(locks), info.retryPolicy()));
     }
 
-    public TestStep patient(Patience patience) {
-        return with(new StepInfo(info.id(), info.component(), info.node(), info.edges(), info.locks(), patience));
+    public TestStep withRetryPolicy(RetryPolicy retryPolicy) {
+        return withInfo(
+                new StepInfo(info.id(), info.component(), info.node(), info.edges(), info.locks(), retryPolicy));
     }
 
-    private TestStep with(StepInfo other) {
-        return new TestStep(other, look, deed);
-    }
-
-    @Override
-    public Probe probe(StepContext context) throws ProblemException, InterruptedException {
-        return look.at(context);
+    private TestStep withInfo(StepInfo other) {
+        return new TestStep(other, probeFunction, applyFunction);
     }
 
     @Override
-    public void act(StepContext context) throws ProblemException, InterruptedException {
-        deed.on(context);
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        return probeFunction.probe(context);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        applyFunction.apply(context);
     }
 
     public static Plan plan(Step... steps) {

@@ -5,18 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.adapter.store.Folders;
-import dev.hearth.app.HomeWorkbench;
-import dev.hearth.domain.net.Ipv4;
-import dev.hearth.domain.net.Occupancy;
-import dev.hearth.domain.net.Sighting;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.kit.Desk;
-import dev.hearth.ui.kit.HeadlessToolkit;
-import dev.hearth.ui.kit.Keyboard;
-import dev.hearth.ui.kit.Tour;
-import dev.hearth.ui.kit.Ui;
-import dev.hearth.ui.kit.Watchdog;
+import dev.hearth.adapter.storage.AppFolders;
+import dev.hearth.bootstrap.RealWorkbench;
+import dev.hearth.domain.network.DiscoveredDevice;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.NetworkScanResult;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.testing.AppFixture;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.FxWatchdog;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
+import dev.hearth.ui.testing.WizardTour;
 import dev.hearth.ui.wizard.PageId;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,9 +47,9 @@ class WindowLabTest {
     @TempDir
     Path folder;
 
-    private Desk desk;
-    private Keyboard keys;
-    private Tour tour;
+    private AppFixture desk;
+    private KeyboardDriver keys;
+    private WizardTour tour;
 
     @Test
     @Order(1)
@@ -57,7 +57,7 @@ class WindowLabTest {
         Path draft =
                 Files.writeString(folder.resolve("draft.yaml"), "schema: 1\nname: home\n" + PlanFile.releasesSection());
         withInstallation("first", () -> {
-            Ui.run(() -> desk.window().session().open(draft));
+            Fx.run(() -> desk.window().session().open(draft));
             fillNetworkPage();
             fillNodesPage();
             fillPlatformPages();
@@ -78,26 +78,27 @@ class WindowLabTest {
 
     private void withInstallation(String home, Runnable scenario) {
         Path root = folder.resolve(home);
-        Folders folders =
-                new Folders(root.resolve("config"), root.resolve("data"), root.resolve("cache"), root.resolve("state"));
-        try (Desk opened = Desk.inTime(new HomeWorkbench(folders, Map.of(), root), Texts.in(Locale.ENGLISH));
-                Tour startedTour = new Tour(opened, Watchdog.ofATour())) {
+        AppFolders folders = new AppFolders(
+                root.resolve("config"), root.resolve("data"), root.resolve("cache"), root.resolve("state"));
+        try (AppFixture opened = AppFixture.withRealTime(
+                        new RealWorkbench(folders, Map.of(), root), Texts.forLocale(Locale.ENGLISH));
+                WizardTour startedTour = new WizardTour(opened, FxWatchdog.forTour())) {
             desk = opened;
-            keys = opened.keys;
+            keys = opened.keyboard;
             tour = startedTour;
             scenario.run();
         }
     }
 
     private void fillNetworkPage() {
-        tour.shows(PageId.NETWORK, "name");
-        keys.tabTo("network-subnet").retype("192.168.5.0/24");
-        keys.tabTo("network-gateway").retype("192.168.5.1");
-        keys.tabTo("network-dns").retype("192.168.5.1");
-        keys.tabTo("network-dhcp").retype("192.168.5.100-192.168.5.150");
-        keys.tabTo("network-vip").retype("192.168.5.200");
-        keys.tabTo("network-pool").retype("192.168.5.201-192.168.5.220");
-        keys.tabTo("network-traefik").retype("192.168.5.201");
+        tour.awaitPage(PageId.NETWORK, "name");
+        keys.tabTo("network-subnet").replaceText("192.168.5.0/24");
+        keys.tabTo("network-gateway").replaceText("192.168.5.1");
+        keys.tabTo("network-dns").replaceText("192.168.5.1");
+        keys.tabTo("network-dhcp").replaceText("192.168.5.100-192.168.5.150");
+        keys.tabTo("network-vip").replaceText("192.168.5.200");
+        keys.tabTo("network-pool").replaceText("192.168.5.201-192.168.5.220");
+        keys.tabTo("network-traefik").replaceText("192.168.5.201");
         scanNetwork();
         advanceTo(PageId.NODES);
     }
@@ -108,13 +109,14 @@ class WindowLabTest {
         keys.tabTo("look").press(KeyCode.ENTER);
         await("the network scan", () -> text("look-said").startsWith("Looked"));
         Lab.report("network scan in the UI", Lab.secondsSince(start));
-        Occupancy seen = desk.window().session().draft().seenProperty().get();
+        NetworkScanResult seen =
+                desk.window().session().draft().occupancyProperty().get();
         for (String node : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
-            Sighting device =
-                    seen.at(Ipv4.of(node)).orElseThrow(() -> new AssertionError(node + " was not found: " + seen));
+            DiscoveredDevice device = seen.findDevice(Ipv4.of(node))
+                    .orElseThrow(() -> new AssertionError(node + " was not found: " + seen));
             assertFalse(device.mac().isEmpty() && device.name().isEmpty(), device::toString);
         }
-        assertTrue(text("look-said").contains(String.valueOf(seen.sightings().size())), () -> text("look-said"));
+        assertTrue(text("look-said").contains(String.valueOf(seen.devices().size())), () -> text("look-said"));
     }
 
     private void fillNodesPage() {
@@ -123,21 +125,21 @@ class WindowLabTest {
             for (int down = 1; down < i; down++) {
                 keys.press(KeyCode.DOWN);
             }
-            keys.tabTo("nodes-host").retype("192.168.5.1" + i);
+            keys.tabTo("nodes-host").replaceText("192.168.5.1" + i);
         }
         enterSshLogin();
         keys.tabTo("next").press(KeyCode.ENTER);
         trustHostKeys();
         await(
                 "the preflight checks",
-                () -> desk.window().session().nodes().preflight().current());
+                () -> desk.window().session().nodes().preflight().isResultCurrent());
         acceptContainerWarnings();
         advanceTo(PageId.CERTIFICATES);
     }
 
     private void enterSshLogin() {
-        keys.tabTo("ssh-user").retype("homelab");
-        keys.tabTo("ssh-key").retype(Lab.SSH_KEY.toString());
+        keys.tabTo("ssh-user").replaceText("homelab");
+        keys.tabTo("ssh-key").replaceText(Lab.SSH_KEY.toString());
         keys.tabTo("ssh-sudo-secret").type(Lab.SUDO_PASSWORD);
     }
 
@@ -149,21 +151,21 @@ class WindowLabTest {
     /** Containers have no kernel or clock of their own. No other preflight check may fail. */
     private void acceptContainerWarnings() {
         for (String check : List.of("os-virt", "time-sync")) {
-            String checkBoxId = Ui.get(() -> desk.scene().getRoot().lookupAll(".check-box").stream()
+            String checkBoxId = Fx.get(() -> desk.scene().getRoot().lookupAll(".check-box").stream()
                     .map(Node::getId)
                     .filter(id -> id != null && id.contains(check))
                     .findFirst()
                     .orElseThrow());
             keys.tabTo(checkBoxId).press(KeyCode.SPACE);
         }
-        assertEquals(0, tour.problems());
+        assertEquals(0, tour.problemCount());
     }
 
     /** Keeps the defaults: a private CA and no Git repository. */
     private void fillPlatformPages() {
         advanceTo(PageId.GIT);
         advanceTo(PageId.RECOVERY);
-        keys.tabTo("recovery-file").retype(folder.resolve("home.kit.age").toString());
+        keys.tabTo("recovery-file").replaceText(folder.resolve("home.kit.age").toString());
         keys.tabTo("recovery-passphrase").type("lantern-orbit-mussel-thirteen");
         keys.tabTo("recovery-repeat").type("lantern-orbit-mussel-thirteen");
         keys.tabTo("recovery-kept-at").type("a drawer");
@@ -172,7 +174,7 @@ class WindowLabTest {
     private void buildCluster() {
         advanceTo(PageId.REVIEW);
         await("the dry run", () -> text("review-age").contains("now"));
-        assertEquals(0, tour.problems());
+        assertEquals(0, tour.problemCount());
         advanceTo(PageId.RUN);
         await("the build to finish", () -> {
             assertFalse(isVisible("run-retry"), () -> text("run-outcome"));
@@ -191,7 +193,7 @@ class WindowLabTest {
                 () -> text("cluster-headline").contains("Healthy")
                         && text("cluster-age").startsWith("Looked"));
         assertTrue(
-                Ui.get(() -> desk.scene().getRoot().lookupAll(".label").stream()
+                Fx.get(() -> desk.scene().getRoot().lookupAll(".label").stream()
                         .anyMatch(label -> ((Labeled) label).getText().contains(quorumText))),
                 quorumText);
     }
@@ -206,7 +208,7 @@ class WindowLabTest {
         keys.tabTo("cluster-snapshot").press(KeyCode.ENTER);
         await(
                 "the snapshot to be listed",
-                () -> Ui.get(() -> desk.scene().lookup("#snapshots") instanceof TableView<?> table
+                () -> Fx.get(() -> desk.scene().lookup("#snapshots") instanceof TableView<?> table
                         && !table.getItems().isEmpty()));
         keys.tabTo("snapshots").press(KeyCode.HOME);
         keys.tabTo("snapshot-restore").press(KeyCode.ENTER);
@@ -223,23 +225,23 @@ class WindowLabTest {
         await("the run to finish", () -> {
             assertFalse(isVisible("run-retry"), () -> text("run-outcome"));
             return text("next").contains("luster")
-                    && !Ui.get(() -> desk.scene().lookup("#next").isDisabled());
+                    && !Fx.get(() -> desk.scene().lookup("#next").isDisabled());
         });
         advanceTo(PageId.CLUSTER);
     }
 
     private void importCluster() {
-        tour.shows(PageId.WELCOME, "welcome-new");
+        tour.awaitPage(PageId.WELCOME, "welcome-new");
         keys.tabTo("welcome-adoption").press(KeyCode.ENTER);
-        keys.tabTo("name").retype("adopted");
-        keys.tabTo("nodes-host").retype("192.168.5.12");
+        keys.tabTo("name").replaceText("adopted");
+        keys.tabTo("nodes-host").replaceText("192.168.5.12");
         enterSshLogin();
         keys.tabTo("adoption-next").press(KeyCode.ENTER);
         trustHostKeys();
         await(
                 "the cluster to be detected",
                 () -> text("adoption-next").contains("Open")
-                        && !Ui.get(() -> desk.scene().lookup("#adoption-next").isDisabled()));
+                        && !Fx.get(() -> desk.scene().lookup("#adoption-next").isDisabled()));
         keys.tabTo("adoption-next").press(KeyCode.ENTER);
         // The other two nodes are discovered from the first.
         trustHostKeys();
@@ -261,25 +263,25 @@ class WindowLabTest {
     }
 
     private boolean exists(String id) {
-        return Ui.get(() -> desk.scene().lookup("#" + id) != null);
+        return Fx.get(() -> desk.scene().lookup("#" + id) != null);
     }
 
     private boolean isVisible(String id) {
-        return Ui.get(() -> {
+        return Fx.get(() -> {
             Node node = desk.scene().lookup("#" + id);
             return node != null && node.isVisible() && node.getParent().isVisible();
         });
     }
 
     private String text(String id) {
-        return Ui.get(() -> desk.scene().lookup("#" + id) instanceof Labeled labeled ? labeled.getText() : "");
+        return Fx.get(() -> desk.scene().lookup("#" + id) instanceof Labeled labeled ? labeled.getText() : "");
     }
 
     private void await(String description, BooleanSupplier condition) {
         try {
             Lab.await(description, condition);
         } catch (AssertionError e) {
-            desk.picture("lab-failed");
+            desk.screenshot("lab-failed");
             throw e;
         }
     }

@@ -10,68 +10,72 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class K3sConfigTest {
-    private static final K3sConfig WANTED = K3sConfig.of("home")
+    private static final K3sConfig DESIRED = K3sConfig.of("home")
             .with("node-ip", "192.168.5.11")
             .with("disable", List.of("servicelb", "traefik"))
             .with("tls-san", List.of("192.168.5.200", "192.168.5.11"));
 
     @Test
-    void theFileIsYamlWithOneKeyALine() {
+    void rendersOneKeyPerLine() {
         assertEquals("""
                 # hearth-cluster: home
                 # Hearth writes this file anew. Settings of your own belong in a file beside it: /etc/rancher/k3s/config.yaml.d/90-own.yaml
                 node-ip: "192.168.5.11"
                 disable: ["servicelb", "traefik"]
                 tls-san: ["192.168.5.200", "192.168.5.11"]
-                """, WANTED.render().revealText());
+                """, DESIRED.render().revealText());
     }
 
     @Test
-    void whatWasWrittenIsReadBack() {
-        K3sConfig odd = WANTED.with("token", "K10ab::server:a\"b\\c").with("node-label", List.of("a=\"b\"", ""));
-        assertEquals(Optional.of(odd), K3sConfig.parse(odd.render().revealText()));
+    void roundTripsSpecialCharacters() {
+        K3sConfig withSpecialCharacters =
+                DESIRED.with("token", "K10ab::server:a\"b\\c").with("node-label", List.of("a=\"b\"", ""));
+        assertEquals(
+                Optional.of(withSpecialCharacters),
+                K3sConfig.parse(withSpecialCharacters.render().revealText()));
     }
 
-    /** Clusters that were built before the file had any have not drifted, nor has one whose owner wrote a note. */
+    /** Neither an older file without the comment nor a file with a user's comment counts as drift. */
     @Test
-    void commentsAreNoDifference() {
-        String text = WANTED.render().revealText();
-        assertEquals(Optional.of(WANTED), K3sConfig.parse(text.replaceFirst("\n#.*", "")));
-        assertEquals(Optional.of(WANTED), K3sConfig.parse(text + "# mine\n"));
+    void ignoresComments() {
+        String text = DESIRED.render().revealText();
+        assertEquals(Optional.of(DESIRED), K3sConfig.parse(text.replaceFirst("\n#.*", "")));
+        assertEquals(Optional.of(DESIRED), K3sConfig.parse(text + "# mine\n"));
     }
 
     @Test
-    void aFileOfSomebodyElseIsNotRead() {
+    void rejectsFileNotWrittenByHearth() {
         assertEquals(Optional.empty(), K3sConfig.parse("node-ip: 192.168.5.11\n"));
-        assertEquals(Optional.empty(), K3sConfig.parse(WANTED.render().revealText() + "write-kubeconfig-mode: 644\n"));
+        assertEquals(Optional.empty(), K3sConfig.parse(DESIRED.render().revealText() + "write-kubeconfig-mode: 644\n"));
         assertEquals(Optional.empty(), K3sConfig.parse(""));
     }
 
     @Test
-    void moreSansThanWantedAreNoDifference() {
-        K3sConfig found = WANTED.with("tls-san", List.of("192.168.5.200", "192.168.5.11", "192.168.5.14"));
-        assertEquals(List.of(), found.differences(WANTED));
-        assertEquals(List.of("tls-san"), WANTED.differences(found));
+    void allowsExtraSans() {
+        K3sConfig found = DESIRED.with("tls-san", List.of("192.168.5.200", "192.168.5.11", "192.168.5.14"));
+        assertEquals(List.of(), found.differences(DESIRED));
+        assertEquals(List.of("tls-san"), DESIRED.differences(found));
     }
 
     @Test
-    void everyOtherKeyCounts() {
-        assertEquals(List.of("node-ip"), WANTED.with("node-ip", "192.168.5.12").differences(WANTED));
-        assertEquals(List.of("extra"), WANTED.with("extra", "1").differences(WANTED));
-        assertEquals(List.of("extra"), WANTED.differences(WANTED.with("extra", List.of("1"))));
+    void reportsDifferenceInAnyOtherKey() {
+        assertEquals(List.of("node-ip"), DESIRED.with("node-ip", "192.168.5.12").differences(DESIRED));
+        assertEquals(List.of("extra"), DESIRED.with("extra", "1").differences(DESIRED));
+        assertEquals(List.of("extra"), DESIRED.differences(DESIRED.with("extra", List.of("1"))));
         assertEquals(
-                List.of("hearth-cluster"), new K3sConfig("other", WANTED.values(), WANTED.lists()).differences(WANTED));
+                List.of("hearth-cluster"),
+                new K3sConfig("other", DESIRED.values(), DESIRED.lists()).differences(DESIRED));
     }
 
     @Test
-    void aLineFeedCannotBeSmuggledIn() {
+    void rejectsNewlineInValue() {
         assertThrows(
                 IllegalArgumentException.class,
-                () -> WANTED.with("token", "x\nserver: evil").render());
+                () -> DESIRED.with("token", "x\nserver: evil").render());
     }
 
     @Test
-    void itsWordsDoNotHaveTheToken() {
-        assertFalse(WANTED.with("token", "canary-token").toString().contains("canary"));
+    void toStringOmitsToken() {
+        assertFalse(DESIRED.with("token", "canary-token").toString().contains("canary"));
     }
 }

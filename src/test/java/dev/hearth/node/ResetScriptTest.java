@@ -18,41 +18,43 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a reset leaves on a server's disk, in this machine's own shell; systemd and k3s are played. */
+/**
+ * Checks what a reset leaves on a server's disk. The script runs in the local shell with fake systemd and k3s programs.
+ */
 @EnabledOnOs(OS.LINUX)
 class ResetScriptTest {
-    private static final String DONE =
+    private static final String PRINT_SUCCESS =
             "echo 'Managed etcd cluster membership has been reset, restart without --cluster-reset flag now'";
-    /** As k3s does before it reads the snapshot. */
-    private static final String ASIDE =
+    /** What k3s does before it reads the snapshot. */
+    private static final String MOVE_DATA_ASIDE =
             "mv \"$DB/etcd\" \"$DB/etcd-old-1\"; mkdir \"$DB/etcd\"; echo half > \"$DB/etcd/half\"; cp \"$DB/../hearth-restore\" \"$DB/../meanwhile\"\n";
 
     @TempDir
     Path folder;
 
     @BeforeEach
-    void server() throws Exception {
+    void setUp() throws Exception {
         Files.createDirectories(folder.resolve("bin"));
         Files.writeString(
                 Files.createDirectories(folder.resolve("server/db/etcd")).resolve("data"), "old");
-        program("systemctl", "exit 3");
-        program(
+        fakeProgram("systemctl", "exit 3");
+        fakeProgram(
                 "systemd-run",
                 "while [ \"$1\" != sh ]; do shift; done\ncase $3 in *'${'*|*'$$'*) echo 'systemd would fill it' >&2; exit 1;; esac\n\"$@\"");
     }
 
     @Test
-    void theMarkIsThereBeforeAnyDataGoes() throws Exception {
-        program("k3s", ASIDE + DONE);
+    void writesMarkerBeforeMovingData() throws Exception {
+        fakeProgram("k3s", MOVE_DATA_ASIDE + PRINT_SUCCESS);
         assertEquals(0, reset());
         assertEquals("snap resetting\n", Files.readString(folder.resolve("server/meanwhile")));
-        assertEquals("snap restored\n", mark());
+        assertEquals("snap restored\n", readMarker());
         assertEquals("half\n", Files.readString(folder.resolve("server/db/etcd/half")));
     }
 
     @Test
-    void afterASnapshotThatCannotBeReadTheOldDataIsBackAndTheMarkGone() throws Exception {
-        program("k3s", ASIDE + "echo 'snapshot missing hash'; exit 1");
+    void rollsBackWhenSnapshotIsUnreadable() throws Exception {
+        fakeProgram("k3s", MOVE_DATA_ASIDE + "echo 'snapshot missing hash'; exit 1");
         assertNotEquals(0, reset());
         assertEquals("old", Files.readString(folder.resolve("server/db/etcd/data")));
         assertFalse(Files.exists(folder.resolve("server/hearth-restore")));
@@ -60,52 +62,53 @@ class ResetScriptTest {
     }
 
     @Test
-    void whenK3sTouchedNothingNothingIsChanged() throws Exception {
-        program("k3s", "exit 1");
+    void changesNothingWhenK3sFailsEarly() throws Exception {
+        fakeProgram("k3s", "exit 1");
         assertNotEquals(0, reset());
         assertEquals("old", Files.readString(folder.resolve("server/db/etcd/data")));
         assertFalse(Files.exists(folder.resolve("server/hearth-restore")));
     }
 
     @Test
-    void whereAnEarlierRestoreHasBegunTheMarkStays() throws Exception {
+    void keepsMarkerWhenEarlierRestoreIsUnfinished() throws Exception {
         Files.writeString(folder.resolve("server/hearth-restore"), "other resetting\n");
-        program("k3s", ASIDE + "exit 1");
+        fakeProgram("k3s", MOVE_DATA_ASIDE + "exit 1");
         assertNotEquals(0, reset());
-        assertEquals("snap resetting\n", mark());
+        assertEquals("snap resetting\n", readMarker());
         assertTrue(Files.exists(folder.resolve("server/db/etcd-old-1")), "nobody knows whose data it is");
     }
 
-    /** Its unit goes on when its run is stopped. */
+    /** The reset unit keeps running when its run is cancelled. */
     @Test
-    void oneThatIsStillAtWorkForAnotherSnapshotEndsFirst() throws Exception {
-        program(
+    void waitsForRunningResetOfAnotherSnapshot() throws Exception {
+        fakeProgram(
                 "systemctl",
                 "[ -e \"$DB/busy\" ] || exit 3\nrm \"$DB/busy\"\necho 'other restored' > \"$DB/../hearth-restore\"");
         Files.createFile(folder.resolve("server/db/busy"));
-        program("k3s", ASIDE + DONE);
+        fakeProgram("k3s", MOVE_DATA_ASIDE + PRINT_SUCCESS);
         assertEquals(0, reset());
-        assertEquals("snap restored\n", mark());
+        assertEquals("snap restored\n", readMarker());
     }
 
-    /** k3s changes it in place then. */
+    /** Without a snapshot, k3s modifies the data in place. */
     @Test
-    void withoutASnapshotTheServersOwnDataIsCopiedFirstAndIsBackWhenK3sFails() throws Exception {
-        program("k3s", "case \"$*\" in *restore-path*) exit 1;; esac; echo new > \"$DB/etcd/data\"; exit 1");
+    void backsUpDataForInPlaceResetAndRestoresItOnFailure() throws Exception {
+        fakeProgram("k3s", "case \"$*\" in *restore-path*) exit 1;; esac; echo new > \"$DB/etcd/data\"; exit 1");
         assertNotEquals(0, reset(""));
         assertEquals("old", Files.readString(folder.resolve("server/db/etcd/data")));
         assertFalse(Files.exists(folder.resolve("server/hearth-restore")));
-        program("k3s", "case \"$*\" in *restore-path*) exit 1;; esac; echo new > \"$DB/etcd/data\"; " + DONE);
+        fakeProgram(
+                "k3s", "case \"$*\" in *restore-path*) exit 1;; esac; echo new > \"$DB/etcd/data\"; " + PRINT_SUCCESS);
         assertEquals(0, reset(""));
         assertEquals("new\n", Files.readString(folder.resolve("server/db/etcd/data")));
-        assertEquals("snap restored\n", mark());
+        assertEquals("snap restored\n", readMarker());
     }
 
-    private String mark() throws IOException {
+    private String readMarker() throws IOException {
         return Files.readString(folder.resolve("server/hearth-restore"));
     }
 
-    private void program(String name, String script) throws IOException {
+    private void fakeProgram(String name, String script) throws IOException {
         Path file = Files.writeString(folder.resolve("bin").resolve(name), "#!/bin/sh\n" + script + "\n");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
     }
@@ -115,14 +118,14 @@ class ResetScriptTest {
     }
 
     private int reset(String snapshot) throws Exception {
-        List<String> words = new ArrayList<>(SnapshotCommands.reset(
+        List<String> argv = new ArrayList<>(EtcdSnapshotCommands.resetCluster(
                         folder.resolve("run/reset.yaml").toString(), snapshot, "snap restored", "snap resetting")
-                .words());
-        words.replaceAll(word -> word.equals(K3sPaths.RESTORE)
+                .argv());
+        argv.replaceAll(argument -> argument.equals(K3sPaths.RESTORE_MARKER)
                 ? folder.resolve("server/hearth-restore").toString()
-                : word);
-        ProcessBuilder shell = new ProcessBuilder(words).inheritIO();
-        shell.environment().merge("PATH", folder.resolve("bin").toString(), (path, own) -> own + ":" + path);
+                : argument);
+        ProcessBuilder shell = new ProcessBuilder(argv).inheritIO();
+        shell.environment().merge("PATH", folder.resolve("bin").toString(), (path, fakeBin) -> fakeBin + ":" + path);
         shell.environment().put("DB", folder.resolve("server/db").toString());
         return shell.start().waitFor();
     }

@@ -3,7 +3,7 @@ package dev.hearth.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.domain.cluster.Snapshot;
+import dev.hearth.domain.cluster.EtcdSnapshot;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,56 +16,59 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script that looks for snapshots, in this machine's own shell. */
+/** Runs the script that lists snapshots in the local shell. */
 @EnabledOnOs(OS.LINUX)
 class SnapshotScriptTest {
     @TempDir
     Path folder;
 
-    private List<Snapshot> list(Path where) throws Exception {
-        List<String> words = new ArrayList<>(SnapshotCommands.list().words());
-        words.set(words.size() - 1, where.toString());
-        Process shell = new ProcessBuilder(words).start();
-        return SnapshotFiles.parse("node1", new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
+    private List<EtcdSnapshot> list(Path directory) throws Exception {
+        List<String> argv = new ArrayList<>(EtcdSnapshotCommands.list().argv());
+        argv.set(argv.size() - 1, directory.toString());
+        Process shell = new ProcessBuilder(argv).start();
+        return EtcdSnapshotListParser.parse(
+                "node1", new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8));
     }
 
     @Test
-    void filesAreSnapshotsAndHalfWrittenOnesAndFoldersAreNot() throws Exception {
-        Instant made = Instant.parse("2026-11-22T12:00:04Z");
+    void listsSnapshotFilesButNotPartialFilesOrDirectories() throws Exception {
+        Instant createdAt = Instant.parse("2026-11-22T12:00:04Z");
         Files.setLastModifiedTime(
-                Files.writeString(folder.resolve("etcd-snapshot-node1-1795348804"), "12345"), FileTime.from(made));
+                Files.writeString(folder.resolve("etcd-snapshot-node1-1795348804"), "12345"), FileTime.from(createdAt));
         Files.writeString(folder.resolve("on-demand-node1-1.part"), "1");
         Files.writeString(folder.resolve("my own copy"), "1");
         Files.createDirectory(folder.resolve("old"));
-        assertEquals(List.of(new Snapshot("node1", "etcd-snapshot-node1-1795348804", 5, made)), list(folder));
-        assertEquals(Snapshot.By.SCHEDULE, list(folder).getFirst().by());
+        assertEquals(List.of(new EtcdSnapshot("node1", "etcd-snapshot-node1-1795348804", 5, createdAt)), list(folder));
+        assertEquals(EtcdSnapshot.Origin.SCHEDULE, list(folder).getFirst().origin());
         assertEquals(List.of(), list(folder.resolve("none")));
     }
 
-    /** In a server's own folder, beside its snapshots. */
+    /** The server's current data is next to its snapshot directory. */
     @Test
-    void whatAServerHasNowIsOneUnlessARestoreLeftItWithNobodyKnowsWhat() throws Exception {
+    void listsCurrentDataUnlessRestoreMadeItUnreliable() throws Exception {
         Path snapshots = Files.createDirectories(folder.resolve("db/snapshots"));
         Files.writeString(
                 Files.createDirectories(folder.resolve("db/etcd/member/snap")).resolve("db"), "123");
         assertEquals(
                 List.of("now@node1"),
-                list(snapshots).stream().map(Snapshot::name).toList());
-        assertEquals(Snapshot.By.NOW, list(snapshots).getFirst().by());
-        for (String mark : List.of("now@node1 resetting 1\n", "now@node1 restored 1\n")) {
-            Files.writeString(folder.resolve("hearth-restore"), mark);
+                list(snapshots).stream().map(EtcdSnapshot::name).toList());
+        assertEquals(EtcdSnapshot.Origin.NOW, list(snapshots).getFirst().origin());
+        for (String marker : List.of("now@node1 resetting 1\n", "now@node1 restored 1\n")) {
+            Files.writeString(folder.resolve("hearth-restore"), marker);
             assertEquals(1, list(snapshots).size());
         }
-        for (String mark : List.of("now@node2 cleared 1\n", "etcd-snapshot-node1-1 resetting 1\n")) {
-            Files.writeString(folder.resolve("hearth-restore"), mark);
+        for (String marker : List.of("now@node2 cleared 1\n", "etcd-snapshot-node1-1 resetting 1\n")) {
+            Files.writeString(folder.resolve("hearth-restore"), marker);
             assertEquals(List.of(), list(snapshots));
         }
     }
 
     @Test
-    void theNameTellsWhoTookIt() {
+    void derivesOriginFromName() {
         assertEquals(
-                Snapshot.By.HEARTH, new Snapshot("node1", "hearth-20261122-120000-node1-1", 1, Instant.EPOCH).by());
-        assertEquals(Snapshot.By.HAND, new Snapshot("node1", "on-demand-node1-1", 1, Instant.EPOCH).by());
+                EtcdSnapshot.Origin.HEARTH,
+                new EtcdSnapshot("node1", "hearth-20261122-120000-node1-1", 1, Instant.EPOCH).origin());
+        assertEquals(
+                EtcdSnapshot.Origin.HAND, new EtcdSnapshot("node1", "on-demand-node1-1", 1, Instant.EPOCH).origin());
     }
 }

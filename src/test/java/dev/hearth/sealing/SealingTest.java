@@ -36,67 +36,76 @@ class SealingTest {
     private static final Secret VALUE = Secret.of("canary zwölf\0\n");
 
     @Test
-    void whatUpstreamSealedIsOpened() throws Exception {
+    void unsealsUpstreamTestVectors() throws Exception {
         Properties vectors = new Properties();
-        vectors.load(new StringReader(TestKeys.resource("vectors.properties").revealText()));
-        SealingKey key = TestKeys.upstream();
+        vectors.load(new StringReader(
+                SealingKeyFixtures.resource("vectors.properties").revealText()));
+        SealingKey key = SealingKeyFixtures.upstream();
         assertEquals(
                 Optional.of(Secret.of("wJalrXUtnFEMI/K7MDENG")),
-                key.unseal(vectors.getProperty("strict"), Scope.STRICT, "cert-manager", "dns-credential"));
+                key.unseal(vectors.getProperty("strict"), SealingScope.STRICT, "cert-manager", "dns-credential"));
         assertEquals(
                 Optional.of(Secret.of("zwölf Boxkämpfer")),
-                key.unseal(vectors.getProperty("namespace-wide"), Scope.NAMESPACE_WIDE, "argocd", "any"));
+                key.unseal(vectors.getProperty("namespace-wide"), SealingScope.NAMESPACE_WIDE, "argocd", "any"));
         assertEquals(
                 Optional.of(Secret.of("")),
-                key.unseal(vectors.getProperty("cluster-wide"), Scope.CLUSTER_WIDE, "any", "any"));
-        assertEquals(
-                Optional.empty(), key.unseal(vectors.getProperty("strict"), Scope.STRICT, "cert-manager", "renamed"));
-        assertEquals(
-                Optional.empty(), key.unseal(vectors.getProperty("strict"), Scope.STRICT, "moved", "dns-credential"));
+                key.unseal(vectors.getProperty("cluster-wide"), SealingScope.CLUSTER_WIDE, "any", "any"));
         assertEquals(
                 Optional.empty(),
-                key.unseal(vectors.getProperty("namespace-wide"), Scope.NAMESPACE_WIDE, "moved", "any"));
+                key.unseal(vectors.getProperty("strict"), SealingScope.STRICT, "cert-manager", "renamed"));
+        assertEquals(
+                Optional.empty(),
+                key.unseal(vectors.getProperty("strict"), SealingScope.STRICT, "moved", "dns-credential"));
+        assertEquals(
+                Optional.empty(),
+                key.unseal(vectors.getProperty("namespace-wide"), SealingScope.NAMESPACE_WIDE, "moved", "any"));
     }
 
     @ParameterizedTest
-    @EnumSource(Scope.class)
-    void whatIsSealedHereASecondImplementationOpens(Scope scope) throws Exception {
-        SealingKey key = TestKeys.upstream();
+    @EnumSource(SealingScope.class)
+    void independentImplementationUnsealsValue(SealingScope scope) throws Exception {
+        SealingKey key = SealingKeyFixtures.upstream();
         String sealed = key.certificate().seal(VALUE, scope, "ns", "name");
-        String label = Map.of(Scope.STRICT, "ns/name", Scope.NAMESPACE_WIDE, "ns", Scope.CLUSTER_WIDE, "")
+        String label = Map.of(
+                        SealingScope.STRICT,
+                        "ns/name",
+                        SealingScope.NAMESPACE_WIDE,
+                        "ns",
+                        SealingScope.CLUSTER_WIDE,
+                        "")
                 .get(scope);
-        assertArrayEquals(VALUE.reveal(), SecondOpener.open(privateKey(key), sealed, label));
+        assertArrayEquals(VALUE.reveal(), ReferenceDecryptor.decrypt(privateKey(key), sealed, label));
         assertTrue(sealed.startsWith("Ag"), "512 bytes of RSA come first");
         assertNotEquals(sealed, key.certificate().seal(VALUE, scope, "ns", "name"));
     }
 
     @Test
-    void aDamagedValueIsNotOpened() {
-        SealingKey key = TestKeys.upstream();
-        String sealed = key.certificate().seal(VALUE, Scope.STRICT, "ns", "name");
+    void rejectsCorruptValue() {
+        SealingKey key = SealingKeyFixtures.upstream();
+        String sealed = key.certificate().seal(VALUE, SealingScope.STRICT, "ns", "name");
         char last = sealed.charAt(sealed.length() - 5);
         String damaged = sealed.substring(0, sealed.length() - 5)
                 + (last == 'A' ? 'B' : 'A')
                 + sealed.substring(sealed.length() - 4);
         for (String text : List.of(damaged, "", "Ag", "AgAA", "no base64!", sealed.substring(0, 300))) {
-            assertEquals(Optional.empty(), key.unseal(text, Scope.STRICT, "ns", "name"), text);
+            assertEquals(Optional.empty(), key.unseal(text, SealingScope.STRICT, "ns", "name"), text);
         }
     }
 
     @Test
-    void theNewestKeySealsAndEveryKeyOpens() {
-        SealingKeys keys = new SealingKeys(List.of(TestKeys.upstream(), TestKeys.newer()));
-        assertEquals(TestKeys.newer().certificate(), keys.newest().certificate());
-        String old = TestKeys.upstream().certificate().seal(VALUE, Scope.STRICT, "ns", "name");
-        assertEquals(Optional.of(VALUE), keys.unseal(old, Scope.STRICT, "ns", "name"));
-        String fresh = keys.seal(VALUE, Scope.STRICT, "ns", "name");
-        assertEquals(Optional.of(VALUE), TestKeys.newer().unseal(fresh, Scope.STRICT, "ns", "name"));
-        assertEquals(Optional.empty(), TestKeys.upstream().unseal(fresh, Scope.STRICT, "ns", "name"));
-        assertThrows(IllegalArgumentException.class, () -> new SealingKeys(List.of()));
+    void sealsWithNewestKeyAndUnsealsWithAny() {
+        SealingKeyRing keys = new SealingKeyRing(List.of(SealingKeyFixtures.upstream(), SealingKeyFixtures.newer()));
+        assertEquals(SealingKeyFixtures.newer().certificate(), keys.newest().certificate());
+        String old = SealingKeyFixtures.upstream().certificate().seal(VALUE, SealingScope.STRICT, "ns", "name");
+        assertEquals(Optional.of(VALUE), keys.unseal(old, SealingScope.STRICT, "ns", "name"));
+        String fresh = keys.seal(VALUE, SealingScope.STRICT, "ns", "name");
+        assertEquals(Optional.of(VALUE), SealingKeyFixtures.newer().unseal(fresh, SealingScope.STRICT, "ns", "name"));
+        assertEquals(Optional.empty(), SealingKeyFixtures.upstream().unseal(fresh, SealingScope.STRICT, "ns", "name"));
+        assertThrows(IllegalArgumentException.class, () -> new SealingKeyRing(List.of()));
     }
 
     @Test
-    void aNewKeyHasTenYearsAndReadsBack() throws Exception {
+    void generatedKeyIsValidForTenYearsAndRoundTrips() throws Exception {
         SealingKey key = SealingKey.generate(Instant.parse("2027-03-01T00:00:00Z"), 2048);
         X509Certificate certificate = (X509Certificate) CertificateFactory.getInstance("X.509")
                 .generateCertificate(new ByteArrayInputStream(
@@ -108,24 +117,24 @@ class SealingTest {
                 3650,
                 Duration.between(
                                 Instant.parse("2027-03-01T00:00:00Z"),
-                                key.certificate().until())
+                                key.certificate().notAfter())
                         .toDays());
-        assertTrue(key.certificate().from().isBefore(Instant.parse("2027-03-01T00:00:00Z")));
+        assertTrue(key.certificate().notBefore().isBefore(Instant.parse("2027-03-01T00:00:00Z")));
         assertEquals(3, certificate.getVersion());
         assertTrue(certificate.getKeyUsage()[7], "encipherOnly");
         assertTrue(certificate.getBasicConstraints() >= 0);
-        SealingKey again = SealingKey.parse(Secret.of(key.certificate().pem()), key.privateKey());
-        assertEquals(key.certificate(), again.certificate());
-        assertEquals(key.privateKey(), again.privateKey());
+        SealingKey reparsed = SealingKey.parse(Secret.of(key.certificate().pem()), key.privateKey());
+        assertEquals(key.certificate(), reparsed.certificate());
+        assertEquals(key.privateKey(), reparsed.privateKey());
     }
 
     @Test
-    void aCertificateThatEndsAfter2049SaysSoInLongForm() throws Exception {
+    void usesGeneralizedTimeAfter2049() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         KeyPair keys = generator.generateKeyPair();
         Instant until = Instant.parse("2051-06-07T08:09:10Z");
-        byte[] der = SelfSigned.certificate(keys, "hearth", Instant.parse("2049-12-31T23:59:59Z"), until);
+        byte[] der = SelfSignedCertificate.create(keys, "hearth", Instant.parse("2049-12-31T23:59:59Z"), until);
         X509Certificate certificate = (X509Certificate)
                 CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
         assertEquals(until, certificate.getNotAfter().toInstant());
@@ -135,75 +144,79 @@ class SealingTest {
         assertDoesNotThrow(() -> certificate.verify(keys.getPublic()));
     }
 
-    /** The controller's own, as it stood in a cluster: it names nobody, which Java's own reader refuses. */
+    /**
+     * A certificate that the controller generated in a real cluster. It has no issuer, which the JDK parser rejects.
+     */
     @Test
-    void aCertificateOfTheControllerIsRead() throws Exception {
-        SealingCertificate certificate =
-                SealingCertificate.parse(TestKeys.resource("controller.crt").revealText());
+    void parsesControllerCertificateWithoutIssuer() throws Exception {
+        SealingCertificate certificate = SealingCertificate.parse(
+                SealingKeyFixtures.resource("controller.crt").revealText());
         assertEquals("4ab67f551241ec8ab2dc58228404bb974f2c162661dd226af76d704121b369a2", certificate.fingerprint());
-        assertEquals(Instant.parse("2026-11-23T12:06:32Z"), certificate.from());
-        assertEquals(Instant.parse("2036-11-20T12:06:32Z"), certificate.until());
-        assertEquals(TestKeys.resource("controller.crt").revealText(), certificate.pem());
-        assertTrue(certificate.seal(VALUE, Scope.STRICT, "ns", "name").startsWith("Ag"));
+        assertEquals(Instant.parse("2026-11-23T12:06:32Z"), certificate.notBefore());
+        assertEquals(Instant.parse("2036-11-20T12:06:32Z"), certificate.notAfter());
+        assertEquals(SealingKeyFixtures.resource("controller.crt").revealText(), certificate.pem());
+        assertTrue(certificate.seal(VALUE, SealingScope.STRICT, "ns", "name").startsWith("Ag"));
     }
 
     @Test
-    void aCertificateThatIsCutOffOrDamagedIsRefused() {
-        byte[] whole =
-                Pem.first(TestKeys.resource("controller.crt").revealText()).content();
-        for (int length = 0; length < whole.length; length++) {
-            String cut = new Pem("CERTIFICATE", Arrays.copyOf(whole, length)).text();
-            assertThrows(IllegalArgumentException.class, () -> SealingCertificate.parse(cut));
+    void rejectsTruncatedOrCorruptCertificate() {
+        byte[] der = PemBlock.parseFirst(
+                        SealingKeyFixtures.resource("controller.crt").revealText())
+                .content();
+        for (int length = 0; length < der.length; length++) {
+            String truncated = new PemBlock("CERTIFICATE", Arrays.copyOf(der, length)).encode();
+            assertThrows(IllegalArgumentException.class, () -> SealingCertificate.parse(truncated));
         }
-        // The tags of the certificate, of its body and of the version.
-        for (int at : new int[] {0, 4, 8}) {
-            byte[] damaged = whole.clone();
-            damaged[at] ^= (byte) 0xff;
-            String text = new Pem("CERTIFICATE", damaged).text();
+        // The offsets of the tags of the certificate, its body and its version.
+        for (int offset : new int[] {0, 4, 8}) {
+            byte[] damaged = der.clone();
+            damaged[offset] ^= (byte) 0xff;
+            String text = new PemBlock("CERTIFICATE", damaged).encode();
             assertThrows(IllegalArgumentException.class, () -> SealingCertificate.parse(text));
         }
     }
 
     @Test
-    void theReaderSeesWhatJavaSees() throws Exception {
+    void parserAgreesWithJdk() throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         for (String end : List.of("2027-03-01T00:00:00Z", "2049-12-31T23:59:59Z", "2051-06-07T08:09:10Z")) {
-            byte[] der = SelfSigned.certificate(
+            byte[] der = SelfSignedCertificate.create(
                     generator.generateKeyPair(), "hearth", Instant.parse("1999-12-31T23:59:59Z"), Instant.parse(end));
-            X509Certificate java = (X509Certificate)
+            X509Certificate jdkCertificate = (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
-            SealingCertificate ours = SealingCertificate.parse(new Pem("CERTIFICATE", der).text());
-            assertEquals(java.getNotBefore().toInstant(), ours.from());
-            assertEquals(java.getNotAfter().toInstant(), ours.until());
-            assertEquals(java.getPublicKey(), ours.key());
+            SealingCertificate parsed = SealingCertificate.parse(new PemBlock("CERTIFICATE", der).encode());
+            assertEquals(jdkCertificate.getNotBefore().toInstant(), parsed.notBefore());
+            assertEquals(jdkCertificate.getNotAfter().toInstant(), parsed.notAfter());
+            assertEquals(jdkCertificate.getPublicKey(), parsed.publicKey());
         }
     }
 
     @Test
-    void keysThatDoNotBelongTogetherAreRefusedWithoutAWordOfThem() {
-        Secret certificate = Secret.of(TestKeys.newer().certificate().pem());
+    void rejectsMismatchedKeyWithoutLeakingIt() {
+        Secret certificate = Secret.of(SealingKeyFixtures.newer().certificate().pem());
         IllegalArgumentException thrown = assertThrows(
-                IllegalArgumentException.class, () -> SealingKey.parse(certificate, TestKeys.resource("tls.key")));
+                IllegalArgumentException.class,
+                () -> SealingKey.parse(certificate, SealingKeyFixtures.resource("tls.key")));
         assertFalse(thrown.toString().contains("MII"));
         for (String text :
                 List.of("", "-----BEGIN PRIVATE KEY-----\nY2FuYXJ5\n-----END PRIVATE KEY-----\n", "canary")) {
-            IllegalArgumentException refused =
+            IllegalArgumentException rejection =
                     assertThrows(IllegalArgumentException.class, () -> SealingKey.parse(certificate, Secret.of(text)));
-            assertFalse((refused + "" + refused.getCause()).contains("anary"), refused.toString());
+            assertFalse((rejection + "" + rejection.getCause()).contains("anary"), rejection.toString());
         }
     }
 
     @Test
-    void noPrinterTellsAKey() {
-        String text = TestKeys.upstream() + " " + new SealingKeys(List.of(TestKeys.upstream())) + " "
-                + TestKeys.upstream().privateKey();
+    void toStringNeverRevealsPrivateKey() {
+        String text = SealingKeyFixtures.upstream() + " " + new SealingKeyRing(List.of(SealingKeyFixtures.upstream()))
+                + " " + SealingKeyFixtures.upstream().privateKey();
         assertFalse(text.contains("PRIVATE") || text.contains("MII"), text);
     }
 
     private static RSAPrivateKey privateKey(SealingKey key) throws GeneralSecurityException {
         return (RSAPrivateKey) KeyFactory.getInstance("RSA")
                 .generatePrivate(new PKCS8EncodedKeySpec(
-                        Pem.first(key.privateKey().revealText()).content()));
+                        PemBlock.parseFirst(key.privateKey().revealText()).content()));
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The desktop that Hearth runs on, asked by the commands that each system has for it: no library, and nothing that
- * outlives Hearth. Tested with commands that every Linux has in the place of those.
+ * Integration with the workstation's desktop through each operating system's own commands. It needs no library and
+ * starts nothing that outlives Hearth. Tested with standard Linux commands as substitutes.
  */
 @NullMarked
 package dev.hearth.adapter.desktop;

@@ -11,102 +11,106 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Cloudflare's API v4 with an API token; not with the global key, which may do everything. */
+/** Client for Cloudflare's API v4. It uses an API token, never the global API key, which has unrestricted access. */
 final class CloudflareApi implements DnsApi {
     private static final int TTL = 60;
-    private static final Set<Integer> THERE_ALREADY = Set.of(81057, 81058);
-    private static final int RECORD_GONE = 81044;
-    private final Rest rest;
+    private static final Set<Integer> RECORD_EXISTS_CODES = Set.of(81057, 81058);
+    private static final int RECORD_NOT_FOUND_CODE = 81044;
+    private final RestClient rest;
 
-    CloudflareApi(Rest rest) {
+    CloudflareApi(RestClient rest) {
         this.rest = rest;
     }
 
-    private record TextRecord(String id, String value) {}
+    private record TxtRecord(String id, String value) {}
 
     @Override
-    public DnsZone zoneOf(String name) throws ProblemException, InterruptedException {
+    public DnsZone findZone(String name) throws ProblemException, InterruptedException {
         List<DnsZone> zones = new ArrayList<>();
         for (int page = 1, pages = 1; page <= pages; page++) {
-            Rest.Reply reply = accepted(rest.get("/zones?status=active&per_page=50&page=" + page), "Zone:Read", name);
-            reply.body()
+            RestClient.JsonResponse response =
+                    requireSuccess(rest.get("/zones?status=active&per_page=50&page=" + page), "Zone:Read", name);
+            response.body()
                     .path("result")
                     .forEach(zone -> zones.add(new DnsZone(
                             zone.path("id").asText(), zone.path("name").asText())));
-            pages = reply.body().path("result_info").path("total_pages").asInt(1);
+            pages = response.body().path("result_info").path("total_pages").asInt(1);
         }
-        return Vendor.CLOUDFLARE.holding(name, zones);
+        return HttpDnsProvider.CLOUDFLARE.findEnclosingZone(name, zones);
     }
 
     @Override
-    public List<String> texts(DnsZone zone, String name) throws ProblemException, InterruptedException {
-        return records(zone, name).stream().map(TextRecord::value).toList();
+    public List<String> listTxtRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        return records(zone, name).stream().map(TxtRecord::value).toList();
     }
 
     @Override
-    public void addText(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
-        Rest.Reply reply = rest.post(
+    public void addTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
+        RestClient.JsonResponse response = rest.post(
                 "/zones/" + zone.id() + "/dns_records",
-                Map.of("type", "TXT", "name", name, "content", TextValue.quoted(value), "ttl", TTL));
-        if (codes(reply.body()).stream().noneMatch(THERE_ALREADY::contains)) {
-            accepted(reply, "DNS:Edit", name);
+                Map.of("type", "TXT", "name", name, "content", TxtRecordCodec.quote(value), "ttl", TTL));
+        if (errorCodes(response.body()).stream().noneMatch(RECORD_EXISTS_CODES::contains)) {
+            requireSuccess(response, "DNS:Edit", name);
         }
     }
 
     @Override
-    public void removeText(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
-        for (TextRecord text : records(zone, name)) {
-            if (text.value().equals(value)) {
-                Rest.Reply reply = rest.delete("/zones/" + zone.id() + "/dns_records/" + text.id());
-                if (!codes(reply.body()).contains(RECORD_GONE)) {
-                    accepted(reply, "DNS:Edit", name);
+    public void removeTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
+        for (TxtRecord txtRecord : records(zone, name)) {
+            if (txtRecord.value().equals(value)) {
+                RestClient.JsonResponse response =
+                        rest.delete("/zones/" + zone.id() + "/dns_records/" + txtRecord.id());
+                if (!errorCodes(response.body()).contains(RECORD_NOT_FOUND_CODE)) {
+                    requireSuccess(response, "DNS:Edit", name);
                 }
             }
         }
     }
 
-    private List<TextRecord> records(DnsZone zone, String name) throws ProblemException, InterruptedException {
-        Rest.Reply reply = accepted(
-                rest.get("/zones/" + zone.id() + "/dns_records?type=TXT&per_page=100&name=" + Rest.escaped(name)),
+    private List<TxtRecord> records(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        RestClient.JsonResponse response = requireSuccess(
+                rest.get("/zones/" + zone.id() + "/dns_records?type=TXT&per_page=100&name="
+                        + RestClient.urlEncode(name)),
                 "DNS:Read",
                 name);
-        List<TextRecord> records = new ArrayList<>();
-        reply.body()
+        List<TxtRecord> records = new ArrayList<>();
+        response.body()
                 .path("result")
-                .forEach(record -> records.add(new TextRecord(
+                .forEach(record -> records.add(new TxtRecord(
                         record.path("id").asText(),
-                        TextValue.plain(record.path("content").asText()))));
+                        TxtRecordCodec.unquote(record.path("content").asText()))));
         return records;
     }
 
-    private static Rest.Reply accepted(Rest.Reply reply, String permission, String name) throws ProblemException {
-        if (reply.ok() && reply.body().path("success").asBoolean()) {
-            return reply;
+    private static RestClient.JsonResponse requireSuccess(
+            RestClient.JsonResponse response, String permission, String name) throws ProblemException {
+        if (response.isSuccessful() && response.body().path("success").asBoolean()) {
+            return response;
         }
-        throw refusal(reply, permission, name).asException();
+        throw toProblem(response, permission, name).asException();
     }
 
     /**
-     * 6003 header malformed; 1000, 9109 token unknown; 9109 and 10000 not allowed (Cloudflare, "Troubleshooting API
-     * tokens").
+     * Maps error codes: 6003 is a malformed header, 1000 and 9109 an unknown token, and 9109 and 10000 a missing
+     * permission (Cloudflare, "Troubleshooting API tokens").
      */
-    private static Problem refusal(Rest.Reply reply, String permission, String name) {
-        Set<Integer> codes = codes(reply.body());
-        String words = "HTTP " + reply.status() + " " + reply.body().path("errors");
-        boolean invalid = words.contains("Invalid access token") || words.contains("Invalid API Token");
+    private static Problem toProblem(RestClient.JsonResponse response, String permission, String name) {
+        Set<Integer> codes = errorCodes(response.body());
+        String detail = "HTTP " + response.status() + " " + response.body().path("errors");
+        boolean invalid = detail.contains("Invalid access token") || detail.contains("Invalid API Token");
         if (codes.contains(6003)) {
-            return Vendor.CLOUDFLARE.malformed().detail(words);
+            return HttpDnsProvider.CLOUDFLARE.malformedCredential().withDetail(detail);
         }
-        boolean unasked = codes.contains(10000) && permission.equals("Zone:Read");
-        if (reply.status() == 401 || invalid || unasked) {
-            return Vendor.CLOUDFLARE.unknown("API token").detail(words);
+        boolean unauthenticated = codes.contains(10000) && permission.equals("Zone:Read");
+        if (response.status() == 401 || invalid || unauthenticated) {
+            return HttpDnsProvider.CLOUDFLARE.unknownCredential("API token").withDetail(detail);
         }
-        return reply.status() == 403
-                ? Vendor.CLOUDFLARE.forbidden(permission).detail(words)
-                : Vendor.CLOUDFLARE.rejected(name, words);
+        return response.status() == 403
+                ? HttpDnsProvider.CLOUDFLARE.forbidden(permission).withDetail(detail)
+                : HttpDnsProvider.CLOUDFLARE.rejected(name, detail);
     }
 
-    private static Set<Integer> codes(JsonNode body) {
+    private static Set<Integer> errorCodes(JsonNode body) {
         Set<Integer> codes = new HashSet<>();
         body.path("errors").forEach(error -> codes.add(error.path("code").asInt()));
         return codes;

@@ -32,38 +32,41 @@ import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
 
 /**
- * The primary itself, by dynamic updates (RFC 2136) signed with TSIG (RFC 8945). Questions are signed too: views may go
- * by the key.
+ * Manages records on the primary name server with dynamic updates (RFC 2136) signed with TSIG (RFC 8945). Queries are
+ * signed too, because the server may select a view by key.
  */
 final class Rfc2136Api implements DnsApi {
     private static final long TTL = 60;
     private final DnsProvider.Rfc2136 primary;
     private final Secret secret;
-    private final Exchange exchange = new Exchange(Duration.ofSeconds(4));
+    private final DnsClient client = new DnsClient(Duration.ofSeconds(4));
     private final String server;
 
     Rfc2136Api(DnsProvider.Rfc2136 primary, Secret secret) throws ProblemException {
         this.primary = primary;
         this.secret = secret;
         this.server = primary.port() == 53 ? primary.server() : primary.server() + ":" + primary.port();
-        bytes();
+        decodeSecret();
     }
 
-    /** Found by the SOA record that the primary answers with, for the name or for the zone that it is missing in. */
+    /**
+     * Finds the zone from the SOA record that the primary returns, either for the name itself or in a negative
+     * response.
+     */
     @Override
-    public DnsZone zoneOf(String name) throws ProblemException, InterruptedException {
-        Message question = Exchange.question(Exchange.name(name), Type.SOA);
-        question.getHeader().unsetFlag(Flags.RD);
-        Message answer = send(question, name);
+    public DnsZone findZone(String name) throws ProblemException, InterruptedException {
+        Message query = DnsClient.newQuery(DnsClient.parseName(name), Type.SOA);
+        query.getHeader().unsetFlag(Flags.RD);
+        Message response = send(query, name);
         for (int section : new int[] {Section.ANSWER, Section.AUTHORITY}) {
-            for (Record record : answer.getSection(section)) {
-                // an answer without authority is of some other server's zone; the root and top-level domains are
-                // nobody's own
+            for (Record record : response.getSection(section)) {
+                // A non-authoritative response is about another server's zone. Users do not own the root or a top-level
+                // domain.
                 if (record instanceof SOARecord
-                        && answer.getHeader().getFlag(Flags.AA)
+                        && response.getHeader().getFlag(Flags.AA)
                         && record.getName().labels() > 2
-                        && Exchange.name(name).subdomain(record.getName())) {
-                    String zone = Exchange.undotted(record.getName());
+                        && DnsClient.parseName(name).subdomain(record.getName())) {
+                    String zone = DnsClient.withoutTrailingDot(record.getName());
                     return new DnsZone(zone, zone);
                 }
             }
@@ -71,80 +74,83 @@ final class Rfc2136Api implements DnsApi {
         throw Problem.blocking(
                         ProblemCode.DNS_ZONE_MISSING,
                         Map.of("provider", server, "domain", name, "zones", "-", "page", server))
-                .detail(Rcode.string(answer.getRcode()))
+                .withDetail(Rcode.string(response.getRcode()))
                 .asException();
     }
 
     @Override
-    public List<String> texts(DnsZone zone, String name) throws ProblemException, InterruptedException {
-        Message question = Exchange.question(Exchange.name(name), Type.TXT);
-        question.getHeader().unsetFlag(Flags.RD);
-        return texts(send(question, name));
+    public List<String> listTxtRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        Message query = DnsClient.newQuery(DnsClient.parseName(name), Type.TXT);
+        query.getHeader().unsetFlag(Flags.RD);
+        return txtValues(send(query, name));
     }
 
-    static List<String> texts(Message answer) {
-        return answer.getSection(Section.ANSWER).stream()
+    static List<String> txtValues(Message response) {
+        return response.getSection(Section.ANSWER).stream()
                 .filter(TXTRecord.class::isInstance)
                 .map(TXTRecord.class::cast)
-                .map(Rfc2136Api::text)
+                .map(Rfc2136Api::txtValue)
                 .toList();
     }
 
-    private static String text(TXTRecord record) {
+    private static String txtValue(TXTRecord record) {
         StringBuilder text = new StringBuilder();
         record.getStringsAsByteArrays().forEach(part -> text.append(new String(part, StandardCharsets.UTF_8)));
         return text.toString();
     }
 
     @Override
-    public void addText(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
-        Update update = new Update(Exchange.name(zone.name()));
-        update.add(record(name, value));
-        updated(send(update, name), name);
+    public void addTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
+        Update update = new Update(DnsClient.parseName(zone.name()));
+        update.add(newTxtRecord(name, value));
+        checkUpdateResponse(send(update, name), name);
     }
 
     @Override
-    public void removeText(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
-        Update update = new Update(Exchange.name(zone.name()));
-        update.delete(record(name, value));
-        updated(send(update, name), name);
+    public void removeTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
+        Update update = new Update(DnsClient.parseName(zone.name()));
+        update.delete(newTxtRecord(name, value));
+        checkUpdateResponse(send(update, name), name);
     }
 
-    private static Record record(String name, String value) {
-        return new TXTRecord(Exchange.name(name), DClass.IN, TTL, value);
+    private static Record newTxtRecord(String name, String value) {
+        return new TXTRecord(DnsClient.parseName(name), DClass.IN, TTL, value);
     }
 
-    private void updated(Message answer, String name) throws ProblemException {
-        switch (answer.getRcode()) {
+    private void checkUpdateResponse(Message response, String name) throws ProblemException {
+        switch (response.getRcode()) {
             case Rcode.NOERROR -> {}
             case Rcode.REFUSED, Rcode.NOTAUTH ->
-                throw tsig(ProblemCode.DNS_TSIG_REFUSED)
-                        .with("name", name)
-                        .detail(Rcode.string(answer.getRcode()))
+                throw tsigProblem(ProblemCode.DNS_TSIG_REFUSED)
+                        .withArg("name", name)
+                        .withDetail(Rcode.string(response.getRcode()))
                         .asException();
-            case Rcode.SERVFAIL -> throw Vendor.unreachable(server, "SERVFAIL").asException();
+            case Rcode.SERVFAIL ->
+                throw HttpDnsProvider.unreachable(server, "SERVFAIL").asException();
             default ->
                 throw Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name))
-                        .detail(Rcode.string(answer.getRcode()))
+                        .withDetail(Rcode.string(response.getRcode()))
                         .asException();
         }
     }
 
-    private Message send(Message question, String name) throws ProblemException, InterruptedException {
-        Message answer;
+    private Message send(Message query, String name) throws ProblemException, InterruptedException {
+        Message response;
         try {
-            answer = exchange.send(
-                    new InetSocketAddress(InetAddress.getByName(primary.server()), primary.port()), question, key());
+            response = client.send(
+                    new InetSocketAddress(InetAddress.getByName(primary.server()), primary.port()), query, tsigKey());
         } catch (UnknownHostException e) {
-            throw new ProblemException(Vendor.unreachable(server, "unknown host"), e);
+            throw new ProblemException(HttpDnsProvider.unreachable(server, "unknown host"), e);
         } catch (IOException e) {
-            throw Vendor.failed(server, e);
+            throw HttpDnsProvider.failed(server, e);
         }
-        TSIGRecord signature = answer.getTSIG();
+        TSIGRecord signature = response.getTSIG();
         switch (signature == null ? Rcode.NOERROR : signature.getError()) {
             case Rcode.NOERROR -> {}
-            case Rcode.BADKEY -> throw tsig(ProblemCode.DNS_TSIG_KEY_UNKNOWN).asException();
-            case Rcode.BADSIG -> throw tsig(ProblemCode.DNS_TSIG_SECRET_WRONG).asException();
+            case Rcode.BADKEY ->
+                throw tsigProblem(ProblemCode.DNS_TSIG_KEY_UNKNOWN).asException();
+            case Rcode.BADSIG ->
+                throw tsigProblem(ProblemCode.DNS_TSIG_SECRET_WRONG).asException();
             case Rcode.BADTIME ->
                 throw Problem.blocking(
                                 ProblemCode.DNS_CLOCK,
@@ -154,27 +160,30 @@ final class Rfc2136Api implements DnsApi {
                                         "found",
                                         Instant.now().toString(),
                                         "required",
-                                        theirs(signature)))
-                        .detail("BADTIME")
+                                        serverTime(signature)))
+                        .withDetail("BADTIME")
                         .asException();
             default ->
                 throw Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name))
-                        .detail("TSIG error " + signature.getError())
+                        .withDetail("TSIG error " + signature.getError())
                         .asException();
         }
-        if (!answer.isVerified()) {
-            // REFUSED may come unsigned; anything else without the primary's signature could be anybody's
-            throw (answer.getRcode() == Rcode.REFUSED
-                            ? tsig(ProblemCode.DNS_TSIG_REFUSED).with("name", name)
+        if (!response.isVerified()) {
+            // REFUSED may be unsigned. Any other response without the primary's signature could be forged.
+            throw (response.getRcode() == Rcode.REFUSED
+                            ? tsigProblem(ProblemCode.DNS_TSIG_REFUSED).withArg("name", name)
                             : Problem.blocking(ProblemCode.DNS_REJECTED, Map.of("provider", server, "name", name)))
-                    .detail(Rcode.string(answer.getRcode()) + ", not signed")
+                    .withDetail(Rcode.string(response.getRcode()) + ", not signed")
                     .asException();
         }
-        return answer;
+        return response;
     }
 
-    /** The primary's time, 48 bits of seconds, comes in the other data of BADTIME (RFC 8945, 5.2.3). */
-    private static String theirs(TSIGRecord signature) {
+    /**
+     * Returns the primary's time, which a BADTIME response carries in its Other Data as 48 bits of seconds (RFC 8945,
+     * 5.2.3).
+     */
+    private static String serverTime(TSIGRecord signature) {
         byte[] other = signature.getOther();
         if (other == null || other.length != 6) {
             return "-";
@@ -186,7 +195,7 @@ final class Rfc2136Api implements DnsApi {
         return Instant.ofEpochSecond(seconds).toString();
     }
 
-    private Problem tsig(ProblemCode code) {
+    private Problem tsigProblem(ProblemCode code) {
         return Problem.blocking(
                 code,
                 Map.of(
@@ -198,24 +207,24 @@ final class Rfc2136Api implements DnsApi {
                         primary.algorithm().dnsName()));
     }
 
-    private TSIG key() throws ProblemException {
+    private TSIG tsigKey() throws ProblemException {
         Name algorithm = switch (primary.algorithm()) {
             case HMAC_SHA256 -> TSIG.HMAC_SHA256;
             case HMAC_SHA512 -> TSIG.HMAC_SHA512;
         };
-        return new TSIG(algorithm, Exchange.name(primary.keyName()), bytes());
+        return new TSIG(algorithm, DnsClient.parseName(primary.keyName()), decodeSecret());
     }
 
-    private byte[] bytes() throws ProblemException {
+    private byte[] decodeSecret() throws ProblemException {
         try {
             byte[] bytes = Base64.getDecoder().decode(secret.reveal());
             if (bytes.length > 0) {
                 return bytes;
             }
         } catch (IllegalArgumentException e) {
-            // said below; the decoder's words quote a letter of the secret
+            // Reported below without the cause, because the decoder's message quotes a character of the secret.
         }
-        throw tsig(ProblemCode.DNS_TSIG_SHAPE).asException();
+        throw tsigProblem(ProblemCode.DNS_TSIG_SHAPE).asException();
     }
 
     @Override

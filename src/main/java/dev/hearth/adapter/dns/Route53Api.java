@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.dns;
 
-import dev.hearth.adapter.Authorities;
+import dev.hearth.adapter.TrustManagers;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -35,72 +35,82 @@ import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
 
 /**
- * Route 53 (API 2013-04-01). It calls what cert-manager's solver calls and needs no other permission, so that a
- * credential that passes here is enough there: ListHostedZonesByName, ListResourceRecordSets, ChangeResourceRecordSets,
- * GetChange.
+ * Client for Route 53 (API 2013-04-01).
+ *
+ * <p>It makes the same calls as cert-manager's solver and needs no other permission, so a credential that works here
+ * also works there: ListHostedZonesByName, ListResourceRecordSets, ChangeResourceRecordSets and GetChange.
  */
 final class Route53Api implements DnsApi {
     private static final long TTL = 60;
     private final Route53Client client;
-    private final AwsRefusals refusals;
+    private final AwsErrorMapper errorMapper;
     private final @Nullable String zoneId;
-    private final Throttling throttling;
+    private final RateLimitRetry rateLimitRetry;
 
-    /** @param endpoint null: where the SDK finds it */
-    Route53Api(DnsProvider.Route53 account, Secret secret, @Nullable URI endpoint, Throttling throttling) {
+    /**
+     * Creates a client.
+     *
+     * @param endpoint null to use the SDK's default
+     */
+    Route53Api(DnsProvider.Route53 account, Secret secret, @Nullable URI endpoint, RateLimitRetry rateLimitRetry) {
         Route53ClientBuilder builder = Route53Client.builder()
                 .region(Region.of(account.region()))
-                // asked for at every request, so that the text of the secret is not kept
+                // Resolved for every request, so that the secret is not retained as a string.
                 .credentialsProvider(() -> AwsBasicCredentials.create(account.accessKeyId(), secret.revealText()))
-                // by the proxy that all of Hearth goes by: the SDK would look for one of its own
+                // Use the same proxy as the rest of Hearth. The SDK would otherwise detect its own.
                 .httpClient(UrlConnectionHttpClient.builder()
                         .connectionTimeout(Duration.ofSeconds(8))
                         .socketTimeout(Duration.ofSeconds(15))
-                        .tlsTrustManagersProvider(() -> new TrustManager[] {Authorities.ofThisComputer()})
+                        .tlsTrustManagersProvider(() -> new TrustManager[] {TrustManagers.forSystem()})
                         .proxyConfiguration(
-                                own -> own.useSystemPropertyValues(false).useEnvironmentVariablesValues(false))
+                                config -> config.useSystemPropertyValues(false).useEnvironmentVariablesValues(false))
                         .build())
-                // pauses are ours (Throttling); a profile of this machine must not lead the credential elsewhere
-                .overrideConfiguration(own -> own.retryStrategy(AwsRetryStrategy.doNotRetry())
+                // Hearth does its own retries. A local AWS profile must not redirect the credential to another
+                // endpoint.
+                .overrideConfiguration(config -> config.retryStrategy(AwsRetryStrategy.doNotRetry())
                         .defaultProfileFile(ProfileFile.aggregator().build()));
         if (endpoint != null) {
             builder.endpointOverride(endpoint);
         }
         this.client = builder.build();
-        this.refusals = new AwsRefusals(
+        this.errorMapper = new AwsErrorMapper(
                 account.accessKeyId(), endpoint == null ? "route53.amazonaws.com" : endpoint.getAuthority());
         this.zoneId = account.zoneId();
-        this.throttling = throttling;
+        this.rateLimitRetry = rateLimitRetry;
     }
 
     @Override
-    public DnsZone zoneOf(String name) throws ProblemException, InterruptedException {
-        return Vendor.AWS.holding(name, zoneId == null ? zones(name) : List.of(named(bare(zoneId), name)));
+    public DnsZone findZone(String name) throws ProblemException, InterruptedException {
+        return HttpDnsProvider.AWS.findEnclosingZone(
+                name, zoneId == null ? listPublicZones(name) : List.of(zoneById(stripZoneIdPrefix(zoneId), name)));
     }
 
-    /** The public ones. */
-    private List<DnsZone> zones(String name) throws ProblemException, InterruptedException {
+    private List<DnsZone> listPublicZones(String name) throws ProblemException, InterruptedException {
         List<DnsZone> zones = new ArrayList<>();
         ListHostedZonesByNameRequest request =
                 ListHostedZonesByNameRequest.builder().build();
         while (true) {
-            ListHostedZonesByNameRequest asked = request;
-            ListHostedZonesByNameResponse page = call(name, route53 -> route53.listHostedZonesByName(asked));
+            ListHostedZonesByNameRequest pageRequest = request;
+            ListHostedZonesByNameResponse page = call(name, route53 -> route53.listHostedZonesByName(pageRequest));
             page.hostedZones().stream()
                     .filter(zone -> !zone.config().privateZone())
-                    .forEach(zone -> zones.add(new DnsZone(bare(zone.id()), undotted(zone.name()))));
+                    .forEach(zone ->
+                            zones.add(new DnsZone(stripZoneIdPrefix(zone.id()), withoutTrailingDot(zone.name()))));
             if (!page.isTruncated()) {
                 return zones;
             }
             request = ListHostedZonesByNameRequest.builder()
                     .dnsName(page.nextDNSName())
-                    .hostedZoneId(bare(page.nextHostedZoneId()))
+                    .hostedZoneId(stripZoneIdPrefix(page.nextHostedZoneId()))
                     .build();
         }
     }
 
-    /** The first record set is the apex; GetHostedZone would need one permission more. */
-    private DnsZone named(String id, String name) throws ProblemException, InterruptedException {
+    /**
+     * Reads the zone's name from its first record set, which is the apex. GetHostedZone would need an additional
+     * permission.
+     */
+    private DnsZone zoneById(String id, String name) throws ProblemException, InterruptedException {
         ListResourceRecordSetsResponse first = call(
                 name,
                 route53 -> route53.listResourceRecordSets(
@@ -109,67 +119,73 @@ final class Route53Api implements DnsApi {
                 id,
                 first.resourceRecordSets().isEmpty()
                         ? ""
-                        : undotted(first.resourceRecordSets().getFirst().name()));
+                        : withoutTrailingDot(
+                                first.resourceRecordSets().getFirst().name()));
     }
 
     @Override
-    public List<String> texts(DnsZone zone, String name) throws ProblemException, InterruptedException {
-        return set(zone, name).stream()
-                .flatMap(set -> values(set).stream())
-                .map(TextValue::plain)
+    public List<String> listTxtRecords(DnsZone zone, String name) throws ProblemException, InterruptedException {
+        return findRecordSet(zone, name).stream()
+                .flatMap(recordSet -> values(recordSet).stream())
+                .map(TxtRecordCodec::unquote)
                 .toList();
     }
 
     @Override
-    public void addText(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
-        Optional<ResourceRecordSet> there = set(zone, name);
-        List<String> values = there.map(Route53Api::values).orElse(List.of());
-        if (values.stream().noneMatch(text -> TextValue.plain(text).equals(value))) {
-            List<String> more = Stream.concat(values.stream(), Stream.of(TextValue.quoted(value)))
+    public void addTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
+        Optional<ResourceRecordSet> existing = findRecordSet(zone, name);
+        List<String> values = existing.map(Route53Api::values).orElse(List.of());
+        if (values.stream().noneMatch(text -> TxtRecordCodec.unquote(text).equals(value))) {
+            List<String> newValues = Stream.concat(values.stream(), Stream.of(TxtRecordCodec.quote(value)))
                     .toList();
-            change(
+            applyChange(
                     zone,
                     ChangeAction.UPSERT,
-                    texts(name, there.map(ResourceRecordSet::ttl).orElse(TTL), more));
+                    txtRecordSet(name, existing.map(ResourceRecordSet::ttl).orElse(TTL), newValues));
         }
     }
 
     @Override
-    public void removeText(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
-        Optional<ResourceRecordSet> there = set(zone, name);
-        List<String> values = there.map(Route53Api::values).orElse(List.of());
-        List<String> rest = values.stream()
-                .filter(text -> !TextValue.plain(text).equals(value))
+    public void removeTxtRecord(DnsZone zone, String name, String value) throws ProblemException, InterruptedException {
+        Optional<ResourceRecordSet> existing = findRecordSet(zone, name);
+        List<String> values = existing.map(Route53Api::values).orElse(List.of());
+        List<String> remaining = values.stream()
+                .filter(text -> !TxtRecordCodec.unquote(text).equals(value))
                 .toList();
-        if (there.isEmpty() || rest.size() == values.size()) {
+        if (existing.isEmpty() || remaining.size() == values.size()) {
             return;
         }
-        // deleting is refused unless the set is exactly as it stands
-        change(
+        // Route 53 rejects a deletion unless the record set matches the existing one exactly.
+        applyChange(
                 zone,
-                rest.isEmpty() ? ChangeAction.DELETE : ChangeAction.UPSERT,
-                rest.isEmpty() ? there.get() : texts(name, there.get().ttl(), rest));
+                remaining.isEmpty() ? ChangeAction.DELETE : ChangeAction.UPSERT,
+                remaining.isEmpty()
+                        ? existing.get()
+                        : txtRecordSet(name, existing.get().ttl(), remaining));
     }
 
-    private void change(DnsZone zone, ChangeAction action, ResourceRecordSet set)
+    private void applyChange(DnsZone zone, ChangeAction action, ResourceRecordSet recordSet)
             throws ProblemException, InterruptedException {
         ChangeBatch batch = ChangeBatch.builder()
-                .changes(List.of(
-                        Change.builder().action(action).resourceRecordSet(set).build()))
+                .changes(List.of(Change.builder()
+                        .action(action)
+                        .resourceRecordSet(recordSet)
+                        .build()))
                 .build();
-        String change = call(
-                        undotted(set.name()),
+        String changeId = call(
+                        withoutTrailingDot(recordSet.name()),
                         route53 -> route53.changeResourceRecordSets(
                                 request -> request.hostedZoneId(zone.id()).changeBatch(batch)))
                 .changeInfo()
                 .id();
-        // cert-manager waits by this call; a credential that may not use it must not pass
+        // cert-manager polls with this call, so a credential that lacks the permission must fail here too.
         call(
-                undotted(set.name()),
-                route53 -> route53.getChange(request -> request.id(change.replaceFirst("^/change/", ""))));
+                withoutTrailingDot(recordSet.name()),
+                route53 -> route53.getChange(request -> request.id(changeId.replaceFirst("^/change/", ""))));
     }
 
-    private Optional<ResourceRecordSet> set(DnsZone zone, String name) throws ProblemException, InterruptedException {
+    private Optional<ResourceRecordSet> findRecordSet(DnsZone zone, String name)
+            throws ProblemException, InterruptedException {
         return call(
                         name,
                         route53 -> route53.listResourceRecordSets(request -> request.hostedZoneId(zone.id())
@@ -178,23 +194,24 @@ final class Route53Api implements DnsApi {
                                 .maxItems("1")))
                 .resourceRecordSets()
                 .stream()
-                .filter(set -> set.type() == RRType.TXT && undotted(set.name()).equalsIgnoreCase(name))
+                .filter(recordSet -> recordSet.type() == RRType.TXT
+                        && withoutTrailingDot(recordSet.name()).equalsIgnoreCase(name))
                 .findFirst();
     }
 
     private <T> T call(String name, Function<Route53Client, T> call) throws ProblemException, InterruptedException {
-        return throttling.trying(() -> {
+        return rateLimitRetry.execute(() -> {
             try {
                 return call.apply(client);
             } catch (AbortedException e) {
                 throw new InterruptedException("interrupted while Route 53 was asked");
             } catch (SdkException e) {
-                throw refusals.of(e, name);
+                throw errorMapper.toException(e, name);
             }
         });
     }
 
-    private static ResourceRecordSet texts(String name, long ttl, List<String> values) {
+    private static ResourceRecordSet txtRecordSet(String name, long ttl, List<String> values) {
         return ResourceRecordSet.builder()
                 .name(name + ".")
                 .type(RRType.TXT)
@@ -205,16 +222,19 @@ final class Route53Api implements DnsApi {
                 .build();
     }
 
-    private static List<String> values(ResourceRecordSet set) {
-        return set.resourceRecords().stream().map(ResourceRecord::value).toList();
+    private static List<String> values(ResourceRecordSet recordSet) {
+        return recordSet.resourceRecords().stream().map(ResourceRecord::value).toList();
     }
 
-    /** Ids come as {@code /hostedzone/Z…}; this SDK sends that back as it is, and then AWS knows no such zone. */
-    private static String bare(String id) {
+    /**
+     * Removes the {@code /hostedzone/} prefix that responses include. This SDK would send it back unchanged, and AWS
+     * would not find the zone.
+     */
+    private static String stripZoneIdPrefix(String id) {
         return id.replaceFirst("^/?hostedzone/", "");
     }
 
-    private static String undotted(String name) {
+    private static String withoutTrailingDot(String name) {
         return name.replaceFirst("\\.$", "");
     }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * DNS from the desktop: providers' interfaces (Route 53 by the AWS SDK, Cloudflare and DigitalOcean by the JDK's HTTP
- * client, RFC 2136 by dnsjava) and name servers themselves. Proxies and trust are the JVM's. A credential stays a
- * Secret until a request is made. Tested against servers on loopback that give recorded answers, against the contract
- * that practice passes too, and against the lab (DnsLabTest).
+ * DNS access from the workstation: provider APIs (Route 53 through the AWS SDK, Cloudflare and DigitalOcean through the
+ * JDK's HTTP client, RFC 2136 through dnsjava) and direct queries to name servers.
+ *
+ * <p>Proxy and trust settings are the JVM's. A credential stays a Secret until a request is sent. Tested against
+ * loopback servers with recorded responses, with the contract tests that the simulator also passes, and in the lab
+ * (DnsLabTest).
  */
 @NullMarked
 package dev.hearth.adapter.dns;

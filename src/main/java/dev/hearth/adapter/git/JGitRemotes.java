@@ -5,39 +5,43 @@ import dev.hearth.adapter.KnownHosts;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.GitRemote;
-import dev.hearth.port.GitRemotes;
+import dev.hearth.port.GitRemoteFactory;
 import dev.hearth.port.SecretStore;
 import java.nio.file.Path;
 
-/** Repositories by JGit. A copy of each server's repository, without a work tree, stays in the cluster's folder. */
-public final class JGitRemotes implements GitRemotes {
+/** Opens Git repositories with JGit. A bare clone of each remote repository is kept in the cluster's folder. */
+public final class JGitRemotes implements GitRemoteFactory {
     private final SecretStore secrets;
-    private final KnownHosts known;
-    private final DeployKeys made;
+    private final KnownHosts hostKeys;
+    private final DeployKeyLookup deployKeyLookup;
 
     /**
-     * @param knownHosts Hearth's own file, where host keys are pinned by {@code RemoteHosts}, as those of nodes are
-     * @param made asked before a new deploy key is made
+     * Creates the adapter.
+     *
+     * @param knownHostsFile Hearth's known_hosts file, in which Git host keys are pinned in the same way as those of
+     *     nodes
+     * @param deployKeyLookup consulted before a new deploy key is generated
      */
-    public JGitRemotes(SecretStore secrets, Path knownHosts, DeployKeys made) {
+    public JGitRemotes(SecretStore secrets, Path knownHostsFile, DeployKeyLookup deployKeyLookup) {
         this.secrets = secrets;
-        this.made = made;
-        this.known = new KnownHosts(knownHosts);
+        this.deployKeyLookup = deployKeyLookup;
+        this.hostKeys = new KnownHosts(knownHostsFile);
     }
 
     @Override
     public GitRemote open(GitTarget target, Path folder) throws ProblemException {
-        OwnSettings.use();
+        IsolatedSystemReader.install();
         return switch (target) {
             case GitTarget.None() -> throw new IllegalArgumentException("no repository is wanted");
-            case GitTarget.Folder(String path) -> new FolderRemote(Keys.path(path));
+            case GitTarget.Folder(String path) -> new LocalGitRemote(GitSshKey.expandHome(path));
             case GitTarget.Ssh ssh ->
-                new ServerRemote(
+                new ServerGitRemote(
                         ssh.url(),
-                        new SshDoor(ssh, new Keys(ssh, folder, secrets, made), known),
+                        new SshGitAuthentication(ssh, new GitSshKey(ssh, folder, secrets, deployKeyLookup), hostKeys),
                         folder.resolve("repository.git"));
             case GitTarget.Https https ->
-                new ServerRemote(https.url(), new HttpsDoor(https, secrets), folder.resolve("repository.git"));
+                new ServerGitRemote(
+                        https.url(), new HttpsGitAuthentication(https, secrets), folder.resolve("repository.git"));
         };
     }
 }

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Git repositories by JGit: over SSH with jsch, over HTTPS, in a folder. Nothing is ever pushed by force, no host key
- * is taken that a person has not pinned, and the user's own Git settings do not count. Tested against real servers on
- * loopback (Apache MINA, the JDK's HTTP server) and at the lab's desk.
+ * Git repositories through JGit: over SSH with JSch, over HTTPS, or in a local folder.
+ *
+ * <p>It never force-pushes, accepts only host keys that the user has pinned, and ignores the user's Git configuration.
+ * Tested against real servers on loopback (Apache MINA SSHD and the JDK's HTTP server) and in the lab.
  */
 @NullMarked
 package dev.hearth.adapter.git;

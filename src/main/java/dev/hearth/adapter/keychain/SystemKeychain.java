@@ -6,9 +6,9 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.port.AtomicFile;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.Keychain;
+import dev.hearth.support.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,83 +18,87 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * One entry a cluster: a JSON object of names and values, as the file for {@code --secrets} has them. The cluster's
- * folder has the entry's name in the file {@code keychain}, so that nobody is asked to unlock a keychain that holds
- * nothing, and a new name takes the entry along.
+ * Stores each cluster's secrets in one keychain entry, as a JSON object in the same format as the {@code --secrets}
+ * file.
+ *
+ * <p>The entry's name is recorded in the file {@code keychain} in the cluster's folder. That avoids an unlock prompt
+ * when nothing is stored, and lets the entry follow a renamed cluster.
  */
 public final class SystemKeychain implements Keychain {
-    private static final String MARK = "keychain";
+    private static final String MARKER_FILE = "keychain";
     private final ClusterStore clusters;
-    private final Vault vault;
+    private final KeychainBackend backend;
 
     public SystemKeychain(ClusterStore clusters) {
-        this(clusters, new SystemVault());
+        this(clusters, new JavaKeyringBackend());
     }
 
-    SystemKeychain(ClusterStore clusters, Vault vault) {
+    SystemKeychain(ClusterStore clusters, KeychainBackend backend) {
         this.clusters = clusters;
-        this.vault = vault;
+        this.backend = backend;
     }
 
     @Override
-    public boolean keeps(String cluster) throws ProblemException {
-        return account(cluster).isPresent();
+    public boolean isEnabledFor(String cluster) throws ProblemException {
+        return findAccount(cluster).isPresent();
     }
 
     @Override
     public Optional<Map<SecretRef, Secret>> read(String cluster) throws ProblemException, InterruptedException {
-        Optional<String> account = account(cluster);
-        return account.isEmpty() ? Optional.empty() : Optional.of(Entry.read(vault.get(account.get())));
+        Optional<String> account = findAccount(cluster);
+        return account.isEmpty() ? Optional.empty() : Optional.of(KeychainEntryJson.read(backend.get(account.get())));
     }
 
     @Override
-    public void keep(String cluster, Map<SecretRef, Secret> secrets) throws ProblemException, InterruptedException {
-        Optional<String> known = account(cluster);
-        String account = known.orElseGet(
+    public void store(String cluster, Map<SecretRef, Secret> secrets) throws ProblemException, InterruptedException {
+        Optional<String> existingAccount = findAccount(cluster);
+        String account = existingAccount.orElseGet(
                 () -> cluster.strip() + "-" + UUID.randomUUID().toString().substring(0, 8));
-        vault.set(account, Entry.of(secrets));
-        if (known.isEmpty()) {
-            Path mark = mark(cluster);
+        backend.set(account, KeychainEntryJson.write(secrets));
+        if (existingAccount.isEmpty()) {
+            Path markerFile = markerFile(cluster);
             try {
-                AtomicFile.replace(mark, account.getBytes(StandardCharsets.UTF_8));
+                AtomicFile.replace(markerFile, account.getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {
-                vault.delete(account);
-                throw unwritable(mark, e);
+                backend.delete(account);
+                throw unwritable(markerFile, e);
             }
         }
     }
 
     @Override
     public void remove(String cluster) throws ProblemException, InterruptedException {
-        Optional<String> account = account(cluster);
+        Optional<String> account = findAccount(cluster);
         if (account.isPresent()) {
-            Path mark = mark(cluster);
+            Path markerFile = markerFile(cluster);
             try {
-                Files.deleteIfExists(mark);
+                Files.deleteIfExists(markerFile);
             } catch (IOException e) {
-                throw unwritable(mark, e);
+                throw unwritable(markerFile, e);
             }
-            vault.delete(account.get());
+            backend.delete(account.get());
         }
     }
 
-    private Path mark(String cluster) throws ProblemException {
-        return clusters.folder(cluster).resolve(MARK);
+    private Path markerFile(String cluster) throws ProblemException {
+        return clusters.folder(cluster).resolve(MARKER_FILE);
     }
 
-    private Optional<String> account(String cluster) throws ProblemException {
-        Path mark = mark(cluster);
+    private Optional<String> findAccount(String cluster) throws ProblemException {
+        Path markerFile = markerFile(cluster);
         try {
-            return Files.exists(mark) ? Optional.of(Files.readString(mark).strip()) : Optional.empty();
+            return Files.exists(markerFile)
+                    ? Optional.of(Files.readString(markerFile).strip())
+                    : Optional.empty();
         } catch (IOException e) {
-            throw unwritable(mark, e);
+            throw unwritable(markerFile, e);
         }
     }
 
     private static ProblemException unwritable(Path path, IOException cause) {
         return new ProblemException(
                 Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", path.toString()))
-                        .detail(cause.toString()),
+                        .withDetail(cause.toString()),
                 cause);
     }
 }

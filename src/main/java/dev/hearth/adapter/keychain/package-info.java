@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Passwords in the keychain of the desktop's system: Secret Service, macOS Keychain, Windows Credential Manager. The
- * only room that knows java-keyring. Tested with a played vault, and in the desk profile with GNOME's keyring under a
- * D-Bus session of its own.
+ * Stores secrets in the workstation's keychain: Secret Service, macOS Keychain or Windows Credential Manager. This is
+ * the only package that uses java-keyring.
+ *
+ * <p>Tested with a fake backend, and in the {@code desk} Maven profile with GNOME Keyring in a private D-Bus session.
  */
 @NullMarked
 package dev.hearth.adapter.keychain;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The network as the desktop sees it: own interfaces, who answers where, what an API server shows. It inspects and
- * trusts nothing that it reads: whoever acts on a certificate checks it elsewhere. Tested on loopback.
+ * The network as seen from the workstation: its interfaces, reachable hosts and ports, and API server certificates. It
+ * only inspects and trusts nothing that it reads; code that relies on a certificate verifies it elsewhere. Tested on
+ * loopback.
  */
 @NullMarked
 package dev.hearth.adapter.network;

@@ -4,27 +4,30 @@ package dev.hearth.adapter.ssh;
 import java.time.Duration;
 
 /**
- * How long to wait and how much to ask of a server.
+ * Timeouts and limits for SSH connections.
  *
- * @param connect for the TCP connection and for each answer while shaking hands
- * @param handshake for all of it until logged in: a tarpit that sends a byte now and then ends here
- * @param keepAlive between two signs of life; a server that misses {@code keepAliveMisses} of them is lost
- * @param handshakes at once over all machines: sshd drops some from the 10th on (MaxStartups 10:30:100)
- * @param channels at once on one machine: sshd's MaxSessions is 10, others may have a shell open
- * @param outputLimit bytes kept of each of a command's two streams
- * @param upload after which an upload is ended
+ * @param connectTimeout the timeout for the TCP connection and for each response during the handshake
+ * @param handshakeTimeout the total timeout until login, which stops a tarpit that sends an occasional byte
+ * @param keepAliveInterval the time between keep-alives; a server that misses {@code keepAliveMisses} of them is
+ *     considered lost
+ * @param maxConcurrentHandshakes the limit on concurrent handshakes across all hosts, because sshd drops some from the
+ *     tenth on (MaxStartups 10:30:100)
+ * @param maxChannels the limit on concurrent channels per host, because sshd's MaxSessions is 10 and others may have a
+ *     shell open
+ * @param outputLimit the bytes to keep of each of a command's stdout and stderr
+ * @param uploadTimeout the timeout for an upload
  */
 public record SshSettings(
-        Duration connect,
-        Duration handshake,
-        Duration keepAlive,
+        Duration connectTimeout,
+        Duration handshakeTimeout,
+        Duration keepAliveInterval,
         int keepAliveMisses,
-        int handshakes,
-        int channels,
+        int maxConcurrentHandshakes,
+        int maxChannels,
         int outputLimit,
-        Duration upload) {
+        Duration uploadTimeout) {
 
-    public static SshSettings usual() {
+    public static SshSettings defaults() {
         return new SshSettings(
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(30),
@@ -36,8 +39,8 @@ public record SshSettings(
                 Duration.ofMinutes(30));
     }
 
-    /** How long a write may stand still: as long as it takes to miss the signs of life. */
-    Duration patience() {
-        return keepAlive.multipliedBy(keepAliveMisses + 1L);
+    /** Returns how long a write may block, which is as long as it takes to miss the keep-alives. */
+    Duration writeTimeout() {
+        return keepAliveInterval.multipliedBy(keepAliveMisses + 1L);
     }
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Machines over SSH, by jsch, which no other room knows. One session a machine, its channels shared; a command is
- * words, quoted in {@link dev.hearth.port.ShellWords} alone. Tested against an embedded Apache MINA server over the
- * real protocol, with a real shell and a played sudo behind it; on real machines by SshLabTest.
+ * Access to hosts over SSH with JSch. Each host has one session, whose channels are shared. A command is a list of
+ * arguments, quoted only by {@link dev.hearth.support.ShellQuoting}.
+ *
+ * <p>Tested over the real protocol against an embedded Apache MINA server with a real shell and a fake sudo, and on
+ * real hosts by SshLabTest.
  */
 @NullMarked
 package dev.hearth.adapter.ssh;

@@ -8,10 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster as the user typed it: every text is kept as it is, right or wrong, so that bad input never costs what was
- * entered. An empty text means: not given. Secrets are not in it.
+ * The cluster configuration as the user entered it. Every value is kept verbatim, valid or not, so that invalid input
+ * is never lost. An empty string means that the value is not set. A draft contains no secrets.
  *
- * @param decisions about findings of the preflight
+ * @param decisions the user's decisions about preflight findings
  */
 public record ClusterDraft(
         String name,
@@ -20,7 +20,7 @@ public record ClusterDraft(
         List<Node> nodes,
         Platform platform,
         Advanced advanced,
-        Decisions decisions) {
+        PreflightDecisions decisions) {
 
     public ClusterDraft {
         nodes = List.copyOf(nodes);
@@ -28,7 +28,13 @@ public record ClusterDraft(
 
     public static ClusterDraft empty() {
         return new ClusterDraft(
-                "", Network.empty(), Ssh.empty(), List.of(), Platform.empty(), Advanced.empty(), Decisions.NONE);
+                "",
+                Network.empty(),
+                Ssh.empty(),
+                List.of(),
+                Platform.empty(),
+                Advanced.empty(),
+                PreflightDecisions.NONE);
     }
 
     public ClusterDraft withName(String text) {
@@ -55,15 +61,15 @@ public record ClusterDraft(
         return new ClusterDraft(name, network, ssh, nodes, platform, changed, decisions);
     }
 
-    /** Without a node, and without what was decided about it. */
-    public ClusterDraft without(String node) {
+    /** Returns a copy without the node and without the decisions about it. */
+    public ClusterDraft withoutNode(String node) {
         return withNodes(nodes.stream()
                         .filter(each -> !each.name().strip().equals(node))
                         .toList())
-                .withDecisions(decisions.without(node));
+                .withDecisions(decisions.withoutNode(node));
     }
 
-    public ClusterDraft withDecisions(Decisions changed) {
+    public ClusterDraft withDecisions(PreflightDecisions changed) {
         return new ClusterDraft(name, network, ssh, nodes, platform, advanced, changed);
     }
 
@@ -76,12 +82,12 @@ public record ClusterDraft(
     }
 
     /**
-     * Addresses as typed.
+     * Network settings as entered.
      *
-     * @param dns name servers, separated by commas or blanks
-     * @param dhcp a range, see {@link dev.hearth.domain.net.AddressRange#parse}
+     * @param dns DNS servers, separated by commas or spaces
+     * @param dhcp the DHCP range, see {@link dev.hearth.domain.network.AddressRange#parse}
      * @param apiName host name for the VIP
-     * @param reserved a range that is kept for other machines
+     * @param reserved a range that is reserved for other machines
      */
     public record Network(
             String subnet,
@@ -93,7 +99,7 @@ public record ClusterDraft(
             String traefik,
             String apiName,
             String reserved) {
-        /** One in which nothing is reserved. */
+        /** Creates network settings without a reserved range. */
         public Network(
                 String subnet,
                 String gateway,
@@ -112,12 +118,12 @@ public record ClusterDraft(
     }
 
     /**
-     * What all nodes share unless a node says otherwise. Of {@code key}, agent and password the user picks one.
+     * SSH settings that apply to all nodes unless a node overrides them.
      *
-     * @param login {@code key}, {@code agent} or {@code password}; empty means key
+     * @param login the authentication method: {@code key}, {@code agent} or {@code password}; empty means key
      * @param key path of the private key
      * @param sudo {@code password} or {@code none}; empty means password
-     * @param jump {@code user@host:port} to go through; empty for none
+     * @param jump the jump host as {@code user@host:port}; empty for none
      */
     public record Ssh(String user, String port, String login, String key, String sudo, String jump) {
         public static Ssh empty() {
@@ -126,19 +132,19 @@ public record ClusterDraft(
     }
 
     /**
-     * One node.
+     * A node as entered.
      *
-     * @param host name or address for SSH
-     * @param address its address on the LAN, when {@code host} is a name; empty: host is the address
+     * @param host host name or IP address for SSH
+     * @param address the node's LAN IP when {@code host} is a name; empty if {@code host} is the IP
      * @param role {@code server} or {@code agent}; empty means server
-     * @param networkInterface empty: find it on the node
-     * @param ssh what differs from the shared settings; empty texts do not
-     * @param adopted {@code yes} or {@code no}: its k3s was set up by other hands, which Hearth looks at and never
-     *     changes; empty means no
+     * @param networkInterface empty to detect it on the node
+     * @param ssh overrides of the shared SSH settings; empty values override nothing
+     * @param adopted {@code yes} if Hearth did not install k3s on the node, in which case it inspects the node but
+     *     never changes it; {@code no} or empty otherwise
      */
     public record Node(
             String name, String host, String address, String role, String networkInterface, Ssh ssh, String adopted) {
-        /** One that Hearth sets up. */
+        /** Creates a node that Hearth manages. */
         public Node(String name, String host, String address, String role, String networkInterface, Ssh ssh) {
             this(name, host, address, role, networkInterface, ssh, "");
         }
@@ -149,10 +155,10 @@ public record ClusterDraft(
     }
 
     /**
-     * What stands on the control plane.
+     * The components installed on top of the control plane.
      *
-     * @param scope {@code platform} or {@code control-plane}, which leaves all of this out; empty means platform
-     * @param highAvailability {@code yes} or {@code no}: Argo CD's HA manifests; empty means no
+     * @param scope {@code platform}, or {@code control-plane} to install none of them; empty means platform
+     * @param highAvailability {@code yes} to use Argo CD's HA manifests; {@code no} or empty otherwise
      */
     public record Platform(
             String scope,
@@ -169,8 +175,8 @@ public record ClusterDraft(
             return new Platform("", Certificates.empty(), Git.empty(), Recovery.empty(), List.of(), "");
         }
 
-        /** Whether any of this is to be built. */
-        public boolean wanted() {
+        /** Returns whether the platform components are to be installed. */
+        public boolean isEnabled() {
             return !scope.strip().equals("control-plane");
         }
 
@@ -200,11 +206,11 @@ public record ClusterDraft(
     }
 
     /**
-     * Names and certificates.
+     * Domain and certificate settings.
      *
-     * @param domain empty with a private CA: home.arpa (RFC 8375)
+     * @param domain with a private CA, empty means home.arpa (RFC 8375)
      * @param provider {@code private-ca}, {@code route53}, {@code cloudflare}, {@code digitalocean} or {@code rfc2136};
-     *     empty: private-ca
+     *     empty means private-ca
      */
     public record Certificates(String domain, String email, String provider, Route53 route53, Rfc2136 rfc2136) {
         public static Certificates empty() {
@@ -212,7 +218,11 @@ public record ClusterDraft(
         }
     }
 
-    /** @param region empty means us-east-1 */
+    /**
+     * Amazon Route 53 settings.
+     *
+     * @param region empty means us-east-1
+     */
     public record Route53(String accessKeyId, String zone, String region) {
         public static Route53 empty() {
             return new Route53("", "", "");
@@ -220,6 +230,8 @@ public record ClusterDraft(
     }
 
     /**
+     * RFC 2136 dynamic update settings.
+     *
      * @param server {@code host} or {@code host:port}
      * @param algorithm {@code hmac-sha256} or {@code hmac-sha512}; empty means hmac-sha512
      */
@@ -230,21 +242,20 @@ public record ClusterDraft(
     }
 
     /**
-     * The repository.
+     * Git repository settings.
      *
-     * @param kind {@code none}, {@code folder}, {@code ssh} or {@code https}; empty: what the place looks like, none
-     *     without one
-     * @param place a URL, or a folder of the desktop
+     * @param kind {@code none}, {@code folder}, {@code ssh} or {@code https}; empty to infer it from the location (none
+     *     if that is empty too)
+     * @param location a repository URL or a local folder
      * @param branch empty means main
-     * @param key path of the private key, with ssh; empty: Hearth makes a deploy key
-     * @param user with https; empty means git
-     * @param ca with https: certificates in PEM that Argo CD trusts when it speaks to the host; empty means the usual
-     *     ones
+     * @param key for SSH, the path of the private key; if empty, Hearth generates a deploy key
+     * @param user for HTTPS; empty means git
+     * @param ca for HTTPS, PEM certificates that Argo CD trusts for the host; empty means the default trust store
      */
-    public record Git(String kind, String place, String branch, String key, String user, String ca) {
-        /** A host with a certificate that everybody trusts, or none. */
-        public Git(String kind, String place, String branch, String key, String user) {
-            this(kind, place, branch, key, user, "");
+    public record Git(String kind, String location, String branch, String key, String user, String ca) {
+        /** Creates settings without a custom CA. */
+        public Git(String kind, String location, String branch, String key, String user) {
+            this(kind, location, branch, key, user, "");
         }
 
         public static Git empty() {
@@ -252,33 +263,34 @@ public record ClusterDraft(
         }
 
         /**
-         * Without user and token in an address of HTTPS, also while it is being typed: what follows {@code ://name:} is
-         * a password unless it is a port.
+         * Returns a copy with the user name and token removed from an HTTP(S) URL. It also handles a partly typed URL:
+         * whatever follows {@code ://name:} is treated as a password unless it is a port.
          */
-        public Git withoutLogin() {
-            String open = place.replaceFirst("(?i)^(\\s*https?://)(?:[^/]*@|[^/:@\\[]+:(?!\\d{0,5}(?:/|$)).*@)", "$1")
+        public Git withoutCredentials() {
+            String sanitized = location.replaceFirst(
+                            "(?i)^(\\s*https?://)(?:[^/]*@|[^/:@\\[]+:(?!\\d{0,5}(?:/|$)).*@)", "$1")
                     .replaceFirst("(?i)^(\\s*https?://[^/:@\\[]+:)(?!\\d{0,5}(?:/|$)).*", "$1");
-            return new Git(kind, open, branch, key, user, ca);
+            return new Git(kind, sanitized, branch, key, user, ca);
         }
     }
 
     /**
-     * The recovery kit.
+     * Recovery kit settings.
      *
      * @param file empty means {@code ~/hearth-<name>.kit.age}
-     * @param keptAt where the copy is, in the user's words
-     * @param restore path of the kit that this cluster takes its keys from; empty for a new start
+     * @param backupLocation the user's description of where the backup copy is stored
+     * @param restore path of the recovery kit to restore keys from; empty to generate new keys
      */
-    public record Recovery(String file, String keptAt, String restore) {
+    public record Recovery(String file, String backupLocation, String restore) {
         public static Recovery empty() {
             return new Recovery("", "", "");
         }
     }
 
     /**
-     * A service outside Kubernetes.
+     * An external service that runs outside Kubernetes.
      *
-     * @param scheme {@code http} or {@code https}, what it speaks itself; empty means http
+     * @param scheme the protocol of the service itself, {@code http} or {@code https}; empty means http
      */
     public record Service(String name, String address, String port, String scheme) {
         public static Service empty() {
@@ -287,9 +299,9 @@ public record ClusterDraft(
     }
 
     /**
-     * ACME directories; empty texts mean Let's Encrypt's.
+     * ACME directory URLs. Empty values mean Let's Encrypt.
      *
-     * @param ca certificates in PEM to trust when speaking to them
+     * @param ca PEM certificates to trust for these servers
      */
     public record Acme(String staging, String production, String ca) {
         public static Acme empty() {
@@ -298,10 +310,12 @@ public record ClusterDraft(
     }
 
     /**
-     * @param mirror URL or folder
+     * Advanced settings.
+     *
+     * @param mirror URL or folder of a download mirror
      * @param releases path of a releases.yaml
      * @param order {@code keep} or {@code overlap}; empty means keep
-     * @param registries image registry to its endpoints
+     * @param registries mirror endpoints by image registry
      */
     public record Advanced(
             String mirror, String releases, String order, SortedMap<String, List<String>> registries, Acme acme) {

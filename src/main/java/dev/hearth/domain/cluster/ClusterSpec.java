@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
-import dev.hearth.domain.net.AddressPlan;
+import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.platform.PlatformSpec;
 import java.util.Arrays;
 import java.util.List;
@@ -9,13 +9,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A checked cluster: what the recipe turns into a plan. It comes from {@link ClusterDrafts#check} and holds no secret.
+ * A validated cluster configuration from which plans are built. It is created by {@link ClusterDraftValidator#validate}
+ * and contains no secrets.
  *
- * @param name an RFC 1123 label; also the kubeconfig's context
- * @param apiName a host name for the VIP, put into the certificate; null for none
- * @param nodes in the order of the plan file; the first server is where the cluster begins
- * @param platform what stands on the control plane; null: the control plane alone
- * @param decisions about findings of the preflight
+ * @param name an RFC 1123 label; also the name of the kubeconfig context
+ * @param apiName a host name for the VIP that is added to the API server certificate; null for none
+ * @param nodes in plan file order; the first server initializes the cluster
+ * @param platform the components on top of the control plane; null for the control plane only
+ * @param decisions the user's decisions about preflight findings
  */
 public record ClusterSpec(
         String name,
@@ -23,58 +24,57 @@ public record ClusterSpec(
         @Nullable String apiName,
         List<NodeSpec> nodes,
         @Nullable PlatformSpec platform,
-        Sources sources,
+        DownloadSources sources,
         StepOrder order,
-        Decisions decisions) {
+        PreflightDecisions decisions) {
 
     public ClusterSpec {
         nodes = List.copyOf(nodes);
-        if (nodes.stream().noneMatch(node -> node.role() == Role.SERVER)) {
+        if (nodes.stream().noneMatch(node -> node.role() == NodeRole.SERVER)) {
             throw new IllegalArgumentException("a cluster has a server");
         }
     }
 
-    public ClusterSpec withDecisions(Decisions changed) {
+    public ClusterSpec withDecisions(PreflightDecisions changed) {
         return new ClusterSpec(name, addresses, apiName, nodes, platform, sources, order, changed);
     }
 
-    /**
-     * What Hearth is to put right on a node before it does anything else there; never on one that other hands set up.
-     */
-    public List<Mend> mends(NodeSpec node) {
-        return Arrays.stream(Mend.values())
-                .filter(mend -> !node.adopted() && decisions.mended().contains(mend.id(node.name())))
+    /** Returns the remediations to apply to a node before any other change. Adopted nodes never have any. */
+    public List<Remediation> remediationsFor(NodeSpec node) {
+        return Arrays.stream(Remediation.values())
+                .filter(remediation ->
+                        !node.adopted() && decisions.remediations().contains(remediation.id(node.name())))
                 .toList();
     }
 
-    /** Whether Hearth is to put that right on any node. */
-    public boolean mends(Mend mend) {
-        return nodes.stream().anyMatch(node -> mends(node).contains(mend));
+    /** Returns whether the remediation is selected for at least one node. */
+    public boolean hasRemediation(Remediation remediation) {
+        return nodes.stream().anyMatch(node -> remediationsFor(node).contains(remediation));
     }
 
-    /** The same cluster when a node has left it; the other nodes must have a server among them. */
-    public ClusterSpec without(NodeSpec leaving) {
-        List<NodeSpec> staying =
-                nodes.stream().filter(node -> !node.equals(leaving)).toList();
-        return new ClusterSpec(name, addresses, apiName, staying, platform, sources, order, decisions);
+    /** Returns the specification without the node. At least one server must remain. */
+    public ClusterSpec withoutNode(NodeSpec removed) {
+        List<NodeSpec> remaining =
+                nodes.stream().filter(node -> !node.equals(removed)).toList();
+        return new ClusterSpec(name, addresses, apiName, remaining, platform, sources, order, decisions);
     }
 
     public List<NodeSpec> servers() {
-        return nodes.stream().filter(node -> node.role() == Role.SERVER).toList();
+        return nodes.stream().filter(node -> node.role() == NodeRole.SERVER).toList();
     }
 
     public List<NodeSpec> agents() {
-        return nodes.stream().filter(node -> node.role() == Role.AGENT).toList();
+        return nodes.stream().filter(node -> node.role() == NodeRole.AGENT).toList();
     }
 
-    /** Whether other hands made the cluster, or a part of it. */
-    public boolean adopted() {
+    /** Returns whether at least one server was not set up by Hearth. */
+    public boolean isAdopted() {
         return servers().stream().anyMatch(NodeSpec::adopted);
     }
 
     /**
-     * The server whose own address is the API's, in a cluster that was adopted without a shared one: while it is off,
-     * nobody reaches the API. Empty where the address is shared.
+     * Returns the server whose own IP is the API address in a cluster that was adopted without a VIP. The API is
+     * unreachable while that server is down. Returns empty if the cluster has a VIP.
      */
     public Optional<NodeSpec> apiNode() {
         return servers().stream()

@@ -4,20 +4,20 @@ package dev.hearth.domain.cluster;
 import java.util.List;
 
 /**
- * A volume of a cluster that one node has on its disk, and no other.
+ * A persistent volume that exists only on one node's disk.
  *
- * @param name of its PersistentVolume
- * @param claim namespace/name; empty when nobody claims it
- * @param size as the cluster has it: {@code 5Gi}; empty when it says none
- * @param path on the node; empty when the cluster names none
- * @param pods that use it: namespace/name
+ * @param name the name of the PersistentVolume
+ * @param claim namespace/name of the claim; empty if unclaimed
+ * @param size the capacity as Kubernetes reports it, such as {@code 5Gi}; empty if unknown
+ * @param path the path on the node; empty if unknown
+ * @param pods namespace/name of the pods that use it
  */
 public record LocalVolume(String name, String claim, String size, String path, List<String> pods) {
     public LocalVolume {
         pods = List.copyOf(pods);
     }
 
-    /** As its owner knows it: the claim and the size. */
+    /** Returns the claim and the size, by which the user recognizes the volume. */
     public String title() {
         return (claim.isEmpty() ? name : claim) + (size.isEmpty() ? "" : " " + size);
     }

@@ -2,9 +2,9 @@
 package dev.hearth.domain.cluster;
 
 /**
- * What a number of etcd voters can bear (etcd documentation, "Fault tolerance").
+ * The quorum and fault tolerance of an etcd cluster (etcd documentation, "Fault tolerance").
  *
- * @param servers 0 or more
+ * @param servers the number of voting members, 0 or more
  */
 public record Quorum(int servers) {
     public Quorum {
@@ -13,25 +13,26 @@ public record Quorum(int servers) {
         }
     }
 
-    /** How many must be up for the API to take writes. */
+    /** Returns how many members must be up for the API to accept writes. */
     public int majority() {
         return servers / 2 + 1;
     }
 
-    /** How many may fail at once. */
-    public int tolerated() {
+    /** Returns how many members may fail at the same time. */
+    public int faultTolerance() {
         return servers == 0 ? 0 : (servers - 1) / 2;
     }
 
     /**
-     * How many of those that are up may fail before the API takes no more writes; negative when it takes none already.
+     * Returns how many of the healthy members may fail before the API stops accepting writes. The result is negative if
+     * quorum is already lost.
      */
-    public int spare(int up) {
-        return up - majority();
+    public int remainingFaultTolerance(int healthyMembers) {
+        return healthyMembers - majority();
     }
 
-    /** Three or more: the first number that survives the loss of a machine. */
-    public boolean highlyAvailable() {
-        return tolerated() > 0;
+    /** Returns whether there are at least three members, the minimum that survives the loss of a machine. */
+    public boolean isHighlyAvailable() {
+        return faultTolerance() > 0;
     }
 }

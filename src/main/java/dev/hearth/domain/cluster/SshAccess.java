@@ -5,13 +5,13 @@ import dev.hearth.domain.secret.SecretRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How Hearth gets into a node.
+ * The SSH connection settings of a node.
  *
- * @param host name or address as the user typed it
+ * @param host host name or IP address as entered
  * @param port 1 to 65535
- * @param login how the user proves who they are
- * @param sudoPassword what sudo asks for; null when the user is root or sudo asks for nothing
- * @param jump the host to go through first (as ssh -J); null for none
+ * @param login the authentication method
+ * @param sudoPassword the sudo password; null for root or passwordless sudo
+ * @param jump the jump host (as in ssh -J); null for none
  */
 public record SshAccess(
         String host,
@@ -27,31 +27,34 @@ public record SshAccess(
         }
     }
 
-    /** {@code user@host:port}, as logs and known_hosts speak of it. */
+    /** Returns {@code user@host:port}, as used in logs and known_hosts. */
     public String destination() {
         return user + "@" + host + (port == 22 ? "" : ":" + port);
     }
 
-    /** A way to log in. */
+    /** An SSH authentication method. */
     public sealed interface Login {
-        /** Whether an agent proves it, which may ask the user each time, or wait for a touch. */
-        default boolean byAgent() {
+        /**
+         * Returns whether an SSH agent authenticates. An agent may prompt the user or wait for a security key touch
+         * each time.
+         */
+        default boolean usesAgent() {
             return this instanceof Agent
                     || (this instanceof KeyFile key && key.path().endsWith(".pub"));
         }
 
         /**
-         * A private key (OpenSSH or PEM), or the public half of one that the running SSH agent holds.
+         * A private key (OpenSSH or PEM), or the public key of a key held by the running SSH agent.
          *
-         * @param path on the desktop; a leading {@code ~/} is the home folder
-         * @param passphrase asked for when the key is encrypted
+         * @param path a local path; a leading {@code ~/} is the home directory
+         * @param passphrase requested if the key is encrypted
          */
         record KeyFile(String path, SecretRef passphrase) implements Login {}
 
-        /** Whatever the running SSH agent offers (Unix socket, Windows OpenSSH agent, Pageant). */
+        /** Any key offered by the running SSH agent (Unix socket, Windows OpenSSH agent, Pageant). */
         record Agent() implements Login {}
 
-        /** A password, also given to keyboard-interactive prompts. */
+        /** A password, which also answers keyboard-interactive prompts. */
         record Password(SecretRef secret) implements Login {}
     }
 }

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
-/** Whether guidance edges hold steps back too. */
+/** Controls whether recommended edges delay steps as hard edges do. */
 public enum StepOrder {
-    /** Every edge holds. The default. */
+    /** All edges are enforced. This is the default. */
     KEEP,
-    /** Only hard edges hold: faster, but a symptom may show far from its cause. */
+    /** Only hard edges are enforced. This is faster, but a symptom may appear far from its cause. */
     OVERLAP
 }

@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * What the user asks for: the draft as typed, the specification as checked, nodes, roles, quorum. Pure. Tested by
- * tables.
- */
+/** The cluster configuration: the draft as entered, the validated specification, nodes, roles and quorum. No I/O. */
 @NullMarked
 package dev.hearth.domain.cluster;
 

@@ -3,18 +3,18 @@ package dev.hearth.domain.platform;
 
 import org.jspecify.annotations.Nullable;
 
-/** Who signs the wildcard certificate. */
+/** The issuer of the wildcard certificate. */
 public sealed interface CertificateSource {
     /**
-     * A CA that cert-manager makes and keeps in the cluster: no domain and no provider are needed, browsers must be
-     * told to trust it.
+     * A CA that cert-manager creates and stores in the cluster. It needs no domain or DNS provider, but browsers must
+     * be configured to trust it.
      */
     record PrivateCa() implements CertificateSource {}
 
     /**
-     * Let's Encrypt, or another server that speaks ACME, by DNS-01.
+     * Let's Encrypt or another ACME server, using the DNS-01 challenge.
      *
-     * @param email for the account; null for none (RFC 8555 asks for none)
+     * @param email the account's email address; null for none (RFC 8555 does not require one)
      */
     record Acme(@Nullable String email, DnsProvider provider, AcmeServers servers) implements CertificateSource {}
 }

@@ -3,27 +3,30 @@ package dev.hearth.domain.platform;
 
 import org.jspecify.annotations.Nullable;
 
-/** Who serves the domain's zone; the secret half of the credential is {@code SecretRef.dnsCredential()}. */
+/**
+ * The provider that hosts the domain's DNS zone. The secret part of its credential is
+ * {@link dev.hearth.domain.secret.SecretRef#dnsCredential()}.
+ */
 public sealed interface DnsProvider {
-    /** As in plan files. */
+    /** Returns the id used in plan files. */
     String id();
 
-    /** What people call it; a server's own name. */
+    /** Returns the display name, or the server name for a self-hosted server. */
     String title();
 
-    /** Where its credentials are made, an https URL; a server's own name. */
-    String page();
+    /** Returns the HTTPS URL of the page where credentials are created, or the server name for a self-hosted server. */
+    String credentialsUrl();
 
     /**
-     * Amazon Route 53; the secret is the secret access key.
+     * Amazon Route 53. The secret is the secret access key.
      *
-     * @param zoneId as {@code Z0123456789ABC}; null: it is looked for by the domain's name
-     * @param region only for signing; Route 53 has one place
+     * @param zoneId such as {@code Z0123456789ABC}; null to look it up by domain name
+     * @param region used only for request signing, because Route 53 is a global service
      */
     record Route53(String accessKeyId, @Nullable String zoneId, String region) implements DnsProvider {
         public static final String ID = "route53";
         public static final String TITLE = "Amazon Route 53";
-        public static final String PAGE = "https://console.aws.amazon.com/iam/home#/users";
+        public static final String CREDENTIALS_URL = "https://console.aws.amazon.com/iam/home#/users";
 
         @Override
         public String id() {
@@ -36,16 +39,16 @@ public sealed interface DnsProvider {
         }
 
         @Override
-        public String page() {
-            return PAGE;
+        public String credentialsUrl() {
+            return CREDENTIALS_URL;
         }
     }
 
-    /** The secret is an API token with Zone:Read and DNS:Edit. */
+    /** Cloudflare. The secret is an API token with Zone:Read and DNS:Edit. */
     record Cloudflare() implements DnsProvider {
         public static final String ID = "cloudflare";
         public static final String TITLE = "Cloudflare";
-        public static final String PAGE = "https://dash.cloudflare.com/profile/api-tokens";
+        public static final String CREDENTIALS_URL = "https://dash.cloudflare.com/profile/api-tokens";
 
         @Override
         public String id() {
@@ -58,16 +61,16 @@ public sealed interface DnsProvider {
         }
 
         @Override
-        public String page() {
-            return PAGE;
+        public String credentialsUrl() {
+            return CREDENTIALS_URL;
         }
     }
 
-    /** The secret is a personal access token with write scope. */
+    /** DigitalOcean. The secret is a personal access token with write scope. */
     record DigitalOcean() implements DnsProvider {
         public static final String ID = "digitalocean";
         public static final String TITLE = "DigitalOcean";
-        public static final String PAGE = "https://cloud.digitalocean.com/account/api/tokens";
+        public static final String CREDENTIALS_URL = "https://cloud.digitalocean.com/account/api/tokens";
 
         @Override
         public String id() {
@@ -80,17 +83,17 @@ public sealed interface DnsProvider {
         }
 
         @Override
-        public String page() {
-            return PAGE;
+        public String credentialsUrl() {
+            return CREDENTIALS_URL;
         }
     }
 
     /**
-     * Dynamic updates (RFC 2136) signed with TSIG (RFC 8945); the secret is the key, in Base64.
+     * Dynamic updates (RFC 2136) signed with TSIG (RFC 8945). The secret is the Base64-encoded key.
      *
-     * @param server host name or address of the primary
+     * @param server host name or IP address of the primary server
      * @param port 1 to 65535, usually 53
-     * @param keyName as {@code hearth.}
+     * @param keyName such as {@code hearth.}
      */
     record Rfc2136(String server, int port, String keyName, TsigAlgorithm algorithm) implements DnsProvider {
         public static final String ID = "rfc2136";
@@ -106,7 +109,7 @@ public sealed interface DnsProvider {
         }
 
         @Override
-        public String page() {
+        public String credentialsUrl() {
             return server;
         }
     }

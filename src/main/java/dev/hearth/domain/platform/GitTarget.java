@@ -5,61 +5,61 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The repository that Argo CD follows. */
+/** The Git repository that Argo CD syncs from. */
 public sealed interface GitTarget {
-    /** Whether it is a place at a server as scp writes it, {@code user@host:path}, and no path of this computer. */
-    static boolean scp(String place) {
-        return place.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9.-]+:[^\\s:][^\\s]*");
+    /** Returns whether the location is an scp-style remote ({@code user@host:path}) rather than a local path. */
+    static boolean isScpStyle(String location) {
+        return location.matches("[A-Za-z0-9_][A-Za-z0-9_.-]*@[A-Za-z0-9.-]+:[^\\s:][^\\s]*");
     }
 
-    /** None for now: Argo CD is installed and follows nothing. */
+    /** No repository yet. Argo CD is installed but syncs nothing. */
     record None() implements GitTarget {}
 
     /**
-     * A repository in a folder of the desktop, for a first look: the cluster cannot read it, so Argo CD follows
-     * nothing.
+     * A repository in a local folder, for previewing the files. The cluster cannot read it, so Argo CD syncs nothing.
      */
     record Folder(String path) implements GitTarget {}
 
     /**
-     * Over SSH.
+     * A repository accessed over SSH.
      *
      * @param url {@code ssh://git@host[:port]/path} or {@code git@host:path}
-     * @param branch that Argo CD follows
-     * @param key path of the private key that may write; null: Hearth makes a deploy key in the cluster's folder
+     * @param branch the branch that Argo CD syncs from
+     * @param key path of a private key with write access; if null, Hearth generates a deploy key in the cluster's
+     *     folder
      */
     record Ssh(String url, String branch, @Nullable String key) implements GitTarget {
-        /** git-clone(1), "GIT URLS": with a scheme, or as scp writes it. */
-        private static final Pattern PLACE =
+        /** Matches the URL form and the scp-style form (git-clone(1), "GIT URLS"). */
+        private static final Pattern URL_PATTERN =
                 Pattern.compile("ssh://(?:([^@/]+)@)?([^:/]+)(?::([0-9]+))?/.*|(?:([^@/]+)@)?([^:/]+):.*");
 
         public String host() {
-            return part(2, 5, "");
+            return urlPart(2, 5, "");
         }
 
         public int port() {
-            return Integer.parseInt(part(3, 3, "22"));
+            return Integer.parseInt(urlPart(3, 3, "22"));
         }
 
         public String user() {
-            return part(1, 4, "git");
+            return urlPart(1, 4, "git");
         }
 
-        private String part(int schemed, int scp, String otherwise) {
-            Matcher place = PLACE.matcher(url);
-            if (!place.matches()) {
+        private String urlPart(int urlGroup, int scpGroup, String defaultValue) {
+            Matcher matcher = URL_PATTERN.matcher(url);
+            if (!matcher.matches()) {
                 throw new IllegalArgumentException("no address of a repository: " + url);
             }
-            String found = place.group(2) != null ? place.group(schemed) : place.group(scp);
-            return found == null ? otherwise : found;
+            String value = matcher.group(2) != null ? matcher.group(urlGroup) : matcher.group(scpGroup);
+            return value == null ? defaultValue : value;
         }
     }
 
     /**
-     * Over HTTPS; the password is a token, {@code SecretRef.gitToken()}.
+     * A repository accessed over HTTPS, with {@link dev.hearth.domain.secret.SecretRef#gitToken()} as the password.
      *
-     * @param user what the host wants beside a token, often anything
-     * @param ca certificates in PEM that Hearth and Argo CD trust when they speak to the host; null for the usual ones
+     * @param user the user name sent with the token; many hosts accept any
+     * @param ca PEM certificates that Hearth and Argo CD trust for the host; null for the default trust store
      */
     record Https(
             String url,

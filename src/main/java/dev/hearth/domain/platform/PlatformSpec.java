@@ -4,30 +4,30 @@ package dev.hearth.domain.platform;
 import java.util.List;
 
 /**
- * What is installed on the control plane.
+ * The validated settings of the components installed on top of the control plane.
  *
- * @param domain everything is served under it, as {@code home.example.com}; a host name, never a top-level domain
- * @param services outside Kubernetes, published by Traefik
- * @param highAvailability Argo CD's HA manifests; a cluster begins with them only when it has {@link MoreCopies#NODES}
- *     or more
+ * @param domain the base domain of all published services, such as {@code home.example.com}; never a top-level domain
+ * @param services external services that Traefik publishes
+ * @param highAvailability whether to use Argo CD's HA manifests; a new cluster needs at least
+ *     {@link ReplicaIncrease#MIN_NODES} nodes for them
  */
 public record PlatformSpec(
         String domain,
         CertificateSource certificates,
         GitTarget git,
         RecoverySpec recovery,
-        List<OutsideService> services,
+        List<ExternalServiceSpec> services,
         boolean highAvailability) {
-    /** Reserved for homes: no registrar sells names below it (RFC 8375). */
-    public static final String HOME = "home.arpa";
+    /** The domain reserved for home networks (RFC 8375). No registrar sells names under it. */
+    public static final String HOME_DOMAIN = "home.arpa";
 
     public PlatformSpec {
         services = List.copyOf(services);
     }
 
-    /** Whether no DNS server outside of the home can tell its names. */
-    public boolean ofTheHome() {
-        return domain.equals(HOME) || domain.endsWith("." + HOME);
+    /** Returns whether the domain is under home.arpa, which public DNS servers cannot resolve. */
+    public boolean usesHomeDomain() {
+        return domain.equals(HOME_DOMAIN) || domain.endsWith("." + HOME_DOMAIN);
     }
 
     public String wildcard() {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.platform;
 
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import java.util.Map;
@@ -9,19 +9,23 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The recovery kit: one file, encrypted with {@code SecretRef.recoveryPassphrase()}.
+ * The settings of the recovery kit, a single file encrypted with
+ * {@link dev.hearth.domain.secret.SecretRef#recoveryPassphrase()}.
  *
- * @param file path of the kit on the desktop
- * @param keptAt the user's words on where the copy outside the cluster is; null until they said so
- * @param restore path of a kit whose sealing keys and account this cluster takes over; null for a new start
+ * @param file the local path of the kit
+ * @param backupLocation the user's description of where the copy outside the cluster is stored; null until provided
+ * @param restore path of a kit from which this cluster restores its sealing keys and ACME account; null to generate new
+ *     ones
  */
 public record RecoverySpec(
-        String file, @Nullable String keptAt, @Nullable String restore) {
-    /** What is still to be said or done by the user; told at every run until it is. */
-    public Optional<Problem> open() {
-        return keptAt == null
+        String file,
+        @Nullable String backupLocation,
+        @Nullable String restore) {
+    /** Returns a warning if the user has not recorded a backup location. Every run reports it until they do. */
+    public Optional<Problem> findPendingAction() {
+        return backupLocation == null
                 ? Optional.of(Problem.warning(ProblemCode.KIT_KEPT_NOWHERE, Map.of("found", file))
-                        .at(Field.of("recovery.kept-at")))
+                        .withField(FieldPath.of("recovery.kept-at")))
                 : Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.platform;
 
-/** The algorithms that cert-manager's solver and BIND share (RFC 8945, 6). */
+/** The TSIG algorithms that both cert-manager's solver and BIND support (RFC 8945, section 6). */
 public enum TsigAlgorithm {
     HMAC_SHA256("hmac-sha256", "HMACSHA256"),
     HMAC_SHA512("hmac-sha512", "HMACSHA512");
@@ -14,12 +14,12 @@ public enum TsigAlgorithm {
         this.issuerName = issuerName;
     }
 
-    /** As in plan files and in DNS. */
+    /** Returns the name used in plan files and in DNS. */
     public String dnsName() {
         return dnsName;
     }
 
-    /** As in an issuer's {@code tsigAlgorithm}. */
+    /** Returns the name used in an issuer's {@code tsigAlgorithm} field. */
     public String issuerName() {
         return issuerName;
     }

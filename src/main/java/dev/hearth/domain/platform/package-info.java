@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What stands on the control plane, as a checked plan says it: names and certificates, the repository, the recovery
- * kit, services outside. Pure. Its values come from {@code domain.cluster}'s check of a draft.
+ * The validated platform settings: domain, certificates, Git repository, recovery kit and external services. The values
+ * come from draft validation in {@code domain.cluster}. No I/O.
  */
 @NullMarked
 package dev.hearth.domain.platform;

@@ -6,61 +6,64 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a person must know, as a value. Its sentences (found, required, why, what to do) are in the text
- * bundles under {@code problem.<code>.*}; {@code args} fill their named places. No argument is ever a secret.
+ * An error, warning or notice for the user. Its texts (found, required, why, fix) are in the text bundles under
+ * {@code problem.<code>.*}, and {@code args} fill their named placeholders. Arguments never contain secrets.
  *
- * @param field the input that it belongs to, or null when it belongs to none
- * @param args what was found and what is required, by name ({@code {found}}, {@code {required}}, {@code {node}} ...)
- * @param detail the machine's own words (an exception's message, a log line), redacted; may be empty
+ * @param field the input field that it refers to, or null
+ * @param args placeholder values by name ({@code {found}}, {@code {required}}, {@code {node}} and so on)
+ * @param detail the redacted raw message, such as an exception message or a log line; may be empty
  */
 public record Problem(
         ProblemCode code,
         Severity severity,
-        @Nullable Field field,
+        @Nullable FieldPath field,
         Map<String, String> args,
         String detail,
-        Retry retry) {
+        RetryHint retry) {
 
     public Problem {
         args = java.util.Collections.unmodifiableMap(new TreeMap<>(args));
     }
 
     public static Problem blocking(ProblemCode code, Map<String, String> args) {
-        return new Problem(code, Severity.BLOCKING, null, args, "", Retry.AFTER_FIX);
+        return new Problem(code, Severity.BLOCKING, null, args, "", RetryHint.AFTER_FIX);
     }
 
     public static Problem warning(ProblemCode code, Map<String, String> args) {
-        return new Problem(code, Severity.SHOULD_FIX, null, args, "", Retry.AFTER_FIX);
+        return new Problem(code, Severity.SHOULD_FIX, null, args, "", RetryHint.AFTER_FIX);
     }
 
     public static Problem info(ProblemCode code, Map<String, String> args) {
-        return new Problem(code, Severity.INFO, null, args, "", Retry.AFTER_FIX);
+        return new Problem(code, Severity.INFO, null, args, "", RetryHint.AFTER_FIX);
     }
 
-    public Problem at(Field place) {
-        return new Problem(code, severity, place, args, detail, retry);
+    public Problem withField(FieldPath newField) {
+        return new Problem(code, severity, newField, args, detail, retry);
     }
 
-    public Problem with(String name, String value) {
-        Map<String, String> more = new TreeMap<>(args);
-        more.put(name, value);
-        return new Problem(code, severity, field, more, detail, retry);
+    public Problem withArg(String name, String value) {
+        Map<String, String> newArgs = new TreeMap<>(args);
+        newArgs.put(name, value);
+        return new Problem(code, severity, field, newArgs, detail, retry);
     }
 
-    public Problem detail(String words) {
-        return new Problem(code, severity, field, args, words, retry);
+    public Problem withDetail(String newDetail) {
+        return new Problem(code, severity, field, args, newDetail, retry);
     }
 
-    public Problem retry(Retry when) {
-        return new Problem(code, severity, field, args, detail, when);
+    public Problem withRetry(RetryHint newRetry) {
+        return new Problem(code, severity, field, args, detail, newRetry);
     }
 
-    /** As of a try ahead of time: what another try may mend by itself keeps nobody from going on. */
-    public Problem ofTrial() {
-        return retry == Retry.SOON ? new Problem(code, Severity.SHOULD_FIX, null, args, detail, retry) : this;
+    /**
+     * Returns a warning instead if the problem is transient. A trial run must not block the user on a failure that a
+     * retry may resolve.
+     */
+    public Problem downgradeIfTransient() {
+        return retry == RetryHint.SOON ? new Problem(code, Severity.SHOULD_FIX, null, args, detail, retry) : this;
     }
 
-    public boolean blocks() {
+    public boolean isBlocking() {
         return severity == Severity.BLOCKING;
     }
 

@@ -4,15 +4,15 @@ package dev.hearth.domain.problem;
 import java.util.Locale;
 
 /**
- * Everything that can be wrong. The texts of each (title, found, required, why, fix) are in the bundle {@code problems}
- * under {@code problem.<id>.*}; a test fails for a code without them. The comment names the arguments.
+ * All problem types. The texts of each (title, found, required, why, fix) are in the {@code problems} bundle under
+ * {@code problem.<id>.*}, and a test fails if any is missing. The comment on each constant lists its arguments.
  */
 public enum ProblemCode {
-    // The window. display; found
+    // UI startup. Arguments: display; found.
     NO_DISPLAY,
     NO_TOOLKIT,
 
-    // Drafts and plan files. Each at its field.
+    // Drafts and plan files. Each problem is attached to its field.
     /** field */
     FIELD_EMPTY,
     /** found, required */
@@ -23,7 +23,7 @@ public enum ProblemCode {
     SUBNET_SIZE,
     SUBNET_PUBLIC,
     MIRROR_UNPROTECTED,
-    /** code (id of a ConflictCode), owner (whose field it is), other, addresses */
+    /** code (id of a ConflictCode), owner (the owner of the field), other, addresses */
     ADDRESS_CONFLICT,
     /** found, other */
     NODE_NAME_TWICE,
@@ -44,17 +44,17 @@ public enum ProblemCode {
     KEY_UNKNOWN,
     /** found, required, line, column */
     TYPE_WRONG,
-    /** file, found, place (file:line:column, as far as they are known), line, column */
+    /** file, found, place (file:line:column, as far as known), line, column */
     PLAN_FILE_UNREADABLE,
-    /** file, place, line, column; never what stands there */
+    /** file, place, line, column; never the content at that position */
     SECRETS_FILE_UNREADABLE,
     /** file, found, required */
     SECRETS_FILE_EXPOSED,
-    /** The keychain of this computer's system. */
+    /** Problems with the operating system's keychain. */
     KEYCHAIN_MISSING,
     KEYCHAIN_SILENT,
 
-    // SSH. All with node or host.
+    // SSH. All have a node or host argument.
     /** host, port */
     SSH_UNREACHABLE,
     SSH_REFUSED,
@@ -64,7 +64,7 @@ public enum ProblemCode {
     SSH_NOT_SSH,
     /** host, fingerprint, type */
     SSH_HOST_KEY_UNKNOWN,
-    /** host, pinned, found, file (where the pin stands) */
+    /** host, pinned, found, file (that contains the pinned key) */
     SSH_HOST_KEY_CHANGED,
     /** host, user, tried, offered */
     SSH_AUTH_FAILED,
@@ -107,10 +107,10 @@ public enum ProblemCode {
     UPLOAD_SOURCE_DAMAGED,
     /** host, path, needed, free */
     DISK_FULL,
-    /** host, command; its words in the detail */
+    /** host, command; the command's output is in the detail */
     NODE_DISK_FULL,
 
-    // Nodes. All with node.
+    // Nodes. All have a node argument.
     /** node, found */
     SURVEY_UNREADABLE,
     /** node, address, found */
@@ -118,9 +118,9 @@ public enum ProblemCode {
     /** node, found */
     NODE_FOREIGN_K3S,
     SERVER_BEGAN_ANEW,
-    /** found: which servers are of which cluster */
+    /** found (which servers belong to which cluster) */
     SERVERS_DIVIDED,
-    /** node, found; nodes that other hands set up, which Hearth does not change */
+    /** node, found. These concern adopted nodes, which Hearth does not change. */
     ADOPTED_NODE_AWAY,
     ADOPTED_NODE_STAYS,
     /** node, found, required */
@@ -130,7 +130,7 @@ public enum ProblemCode {
     SERVERS_MOVED,
     /** host, found */
     ADOPT_NO_SERVER,
-    /** node, address (its own, where the API is) */
+    /** node, address (the node's own IP, which is also the API address) */
     ADOPT_NO_VIP,
     API_AT_NODE,
     API_NODE_SILENT,
@@ -161,32 +161,35 @@ public enum ProblemCode {
     K3S_PORT_TAKEN,
     K3S_DISK_FULL,
     K3S_FILE_SYSTEM,
-    /** node, place (file and line, or unit), found: somebody's setting that contradicts the plan's */
+    /** node, place (file and line, or unit), found. A setting not made by Hearth conflicts with the plan. */
     K3S_SETTING_FOREIGN,
     /**
-     * place (file, and the node that it is on), until: what k3s signed for itself has ended, and the cluster refuses
-     * whoever shows it
+     * place (file and node), until. An internal k3s certificate has expired, so the cluster rejects clients that
+     * present it.
      */
     K3S_CERTIFICATE_ENDED,
-    /** node, others (members that are away), members, majority */
+    /** node, others (members that are down), members, majority */
     RESTART_LOSES_QUORUM,
-    /** nodes: the planned servers, none of which has a cluster; those that are missing, with up, servers, majority */
+    /**
+     * CLUSTER_NOT_BEGUN: nodes (the planned servers, none of which runs a cluster). QUORUM_LOST: nodes (the missing
+     * servers), up, servers, majority.
+     */
     CLUSTER_NOT_BEGUN,
     QUORUM_LOST,
-    /** name, found (some that there are); nodes (servers that could not be looked at) */
+    /** name, found (some existing snapshots); nodes (servers that could not be queried) */
     SNAPSHOT_NOT_FOUND,
     SNAPSHOT_SERVERS_AWAY,
     /** node, name (of the snapshot) */
     SNAPSHOT_REFUSED,
     RESTORE_UNFINISHED,
-    /** node, found, required: versions of k3s */
+    /** node, found, required (k3s versions) */
     K3S_OTHER_MINOR,
     K3S_DOWNGRADE,
     /** vip, mac */
     VIP_TAKEN,
     /** address, mac */
     POOL_ADDRESS_TAKEN,
-    /** The server where the cluster would begin cannot be looked at, and no other planned server has the cluster. */
+    /** The first server cannot be probed, and no other planned server runs the cluster. */
     CLUSTER_NOT_FOUND,
     /** vip, found */
     VIP_OTHER_CERTIFICATE,
@@ -194,7 +197,7 @@ public enum ProblemCode {
     OBJECT_FOREIGN,
     AUTHORITY_ABSENT,
 
-    // Preflight. All with node, found, required.
+    // Preflight. All have the arguments node, found and required.
     PREFLIGHT_ADDRESS,
     PREFLIGHT_ADDRESS_DYNAMIC,
     PREFLIGHT_ADDRESS_IN_DHCP,
@@ -294,20 +297,20 @@ public enum ProblemCode {
     API_REJECTED,
     /** object, owner */
     API_CONFLICT,
-    /** address, object; the server's words in the detail */
+    /** address, object; the API server's message is in the detail */
     WEBHOOK_SILENT,
-    /** image, node; containerd's words in the detail */
+    /** image, node; containerd's message is in the detail */
     IMAGE_RATE_LIMITED,
     IMAGE_MISSING,
     IMAGE_UNREACHABLE,
     IMAGE_FAILED,
     /** pod, namespace, name, container, reason, restarts */
     POD_CRASHES,
-    /** node, pressure (as the kubelet calls it) */
+    /** node, pressure (the kubelet's condition name) */
     NODE_PRESSURE,
-    /** pod; the scheduler's words in the detail */
+    /** pod; the scheduler's message is in the detail */
     POD_UNSCHEDULABLE,
-    /** pod, node; the kubelet's words in the detail */
+    /** pod, node; the kubelet's message is in the detail */
     POD_SANDBOX,
     /** file, url */
     MANIFEST_UNREADABLE,
@@ -316,18 +319,18 @@ public enum ProblemCode {
     /** file */
     KUBECONFIG_UNREADABLE,
 
-    // DNS: the provider's interface. provider is its name; page is where its credentials are made.
+    // DNS provider APIs. The provider argument is its name, and page is the URL where credentials are created.
     /** provider */
     DNS_CREDENTIAL_MISSING,
     /** provider, page */
     DNS_CREDENTIAL_SHAPE,
-    /** provider, credential (its public half or kind), page */
+    /** provider, credential (its public part or type), page */
     DNS_CREDENTIAL_UNKNOWN,
     /** provider, credential, page */
     DNS_SECRET_WRONG,
-    /** provider, permission (in the provider's own terms), page */
+    /** provider, permission (in the provider's terms), page */
     DNS_CREDENTIAL_FORBIDDEN,
-    /** provider, found (this machine's time), required (theirs) */
+    /** provider, found (the local time), required (the provider's time) */
     DNS_CLOCK,
     /** provider, seconds */
     DNS_THROTTLED,
@@ -338,7 +341,7 @@ public enum ProblemCode {
     DNS_REJECTED,
     /** provider, domain, zones, page */
     DNS_ZONE_MISSING,
-    // DNS: updates by RFC 2136. server is the primary.
+    // DNS updates by RFC 2136. The server argument is the primary server.
     /** key, algorithm */
     DNS_TSIG_SHAPE,
     /** server, key */
@@ -347,18 +350,18 @@ public enum ProblemCode {
     DNS_TSIG_SECRET_WRONG,
     /** server, key, name */
     DNS_TSIG_REFUSED,
-    // DNS: what the world sees.
-    /** zone, found (the closest zone above that is delegated) */
+    // Public DNS resolution.
+    /** zone, found (the closest delegated parent zone) */
     DNS_NOT_DELEGATED,
-    /** name, servers (that do not show it), seen, seconds */
+    /** name, servers (that do not return the record), seen, seconds */
     DNS_NOT_SEEN,
-    /** name, found (the desktop's resolver), required (the authoritative servers) */
+    /** name, found (answer of the local resolver), required (answer of the authoritative servers) */
     DNS_SPLIT_HORIZON,
     /** domain, authority, found */
     DNS_CAA_FORBIDS,
 
-    // Certificates. server is the ACME directory.
-    /** server, domain, until (when the server takes new orders, its words; - when it does not say) */
+    // Certificates. The server argument is the ACME directory.
+    /** server, domain, until (when the server accepts new orders, as it states it; - if it does not) */
     ACME_RATE_LIMITED,
     /** server, email */
     ACME_EMAIL,
@@ -366,14 +369,14 @@ public enum ProblemCode {
     ACME_ACCOUNT,
     ACME_TLS,
     ACME_UNREACHABLE,
-    /** server, object; the server's words in the detail */
+    /** server, object; the ACME server's message is in the detail */
     ACME_REFUSED,
     /** object, key */
     CERTIFICATE_CREDENTIAL_ABSENT,
     /** provider */
     CERTIFICATE_CLOCK,
 
-    // Git. url is the repository, host its server.
+    // Git. The url argument is the repository, and host is its server.
     /** host */
     GIT_UNREACHABLE,
     /** host, url */
@@ -386,61 +389,64 @@ public enum ProblemCode {
     GIT_REFUSED,
     /** url, user */
     GIT_TOKEN_MISSING,
-    /** url; code: moved, where the host names another address */
+    /** url; code is "moved" if the host redirects to another URL */
     GIT_MISSING,
     /** url, branch */
     GIT_READ_ONLY,
-    /** url, branch: somebody pushed meanwhile */
+    /** url, branch. The branch received another push in the meantime. */
     GIT_MOVED,
-    /** url, branch, found (files that are there), kept (the branch that Hearth's files are in) */
+    /** url, branch, found (existing files), kept (the branch that contains Hearth's files) */
     GIT_NOT_EMPTY,
-    /** branch, found (files or branches of others), own (a branch that Hearth may have) */
+    /** branch, found (files or branches not created by Hearth), own (a branch that Hearth may use) */
     GIT_FOREIGN,
     /** path */
     GIT_FOLDER,
 
     // Argo CD.
-    /** objects: that Argo CD would change */
+    /** objects (that Argo CD would change) */
     ARGO_OUT_OF_SYNC,
-    /** application; Argo CD's words in the detail */
+    /** application; Argo CD's message is in the detail */
     ARGO_CANNOT_COMPARE,
-    /** pods: that were started anew */
+    /** pods (that were restarted) */
     ARGO_RESTARTED,
-    // The recovery kit's passphrase.
-    /** found (how strong it is) */
+    // The recovery kit passphrase.
+    /** found (the passphrase strength) */
     PASSPHRASE_WEAK,
-    /** the repetition is another one */
+    /** The confirmation does not match. */
     PASSPHRASE_DIFFERS,
 
-    // What Hearth keeps.
+    // Local storage.
     /** path */
     STORE_UNWRITABLE,
     STORE_MISSING,
-    /** path; the place in the detail */
+    /** path; the position is in the detail */
     PREFERENCES_UNREADABLE,
     /** path, kept */
     STORE_CORRUPT,
     /** path, found, required */
     STORE_NEWER,
-    /** found, kept (the name that it is kept under meanwhile) */
+    /** found, kept (the name under which it is stored for now) */
     STORE_NAME_TAKEN,
-    /** found; STORE_CHANGED: a terminal or another window has changed its plan, too */
+    /** found. STORE_CHANGED means that the CLI or another window also changed the plan. */
     CLUSTER_ALREADY_HERE,
     STORE_CHANGED,
-    /** found, kept (the name that it has) */
+    /** found, kept (the existing name) */
     CLUSTER_NAME_FIXED,
-    /** host, owner, since (ISO 8601), seconds (since it was heard of), path: another Hearth changes this cluster */
+    /**
+     * host, owner, since (ISO 8601), seconds (since the last heartbeat), path. Another Hearth instance is changing this
+     * cluster.
+     */
     CLUSTER_BUSY,
     CLUSTER_LOCK_STALE,
     /** host */
     CLUSTER_TAKEN_OVER,
-    /** node, host, path (of the kubeconfig that is kept) */
+    /** node, host, path (of the stored kubeconfig) */
     CLUSTER_IS_ANOTHER,
-    /** path: a run stops, because nothing is changed that cannot be recorded */
+    /** path. The run stops, because Hearth makes no change that it cannot record. */
     JOURNAL_UNWRITABLE,
     /** path */
     JOURNAL_UNREADABLE,
-    /** path: another run writes this journal now */
+    /** path. Another run is writing to this journal. */
     JOURNAL_BUSY,
 
     // Sealing keys and the recovery kit.
@@ -462,31 +468,33 @@ public enum ProblemCode {
     KIT_WITHOUT_PLAN,
     /** found (the kit's path) */
     KIT_KEPT_NOWHERE,
-    /** path, found: what the kit lacks or has otherwise */
+    /** path, found (what is missing or outdated in the kit) */
     KIT_STALE,
 
-    // Nodes that leave, and drills.
+    // Node removal and failover tests.
     /** found, nodes */
     NODE_NOT_IN_PLAN,
     NODES_OUTSIDE_PLAN,
-    /** found (what was typed), required */
+    /** found (the entered text), required */
     CONFIRMATION_MISSING,
-    /** found (what is wrong with what was typed) */
+    /** found (the error in the command line) */
     COMMAND_NOT_UNDERSTOOD,
     /** node */
     LAST_SERVER,
-    /** node, members, up (of those that stay), majority (of those that stay) */
+    /** node, members, up (among the remaining members), majority (of the remaining members) */
     REMOVAL_LOSES_QUORUM,
-    /** node, before, after (how many servers may fail) */
+    /** node, before, after (the number of tolerated server failures) */
     REMOVAL_WORSENS_QUORUM,
-    /** node, volumes (their paths in the detail): on a disk that is wiped, or that cannot be reached */
+    /**
+     * node, volumes (their paths are in the detail). The volumes are on a disk that will be wiped or is unreachable.
+     */
     REMOVAL_DELETES_VOLUMES,
     REMOVAL_LOSES_VOLUMES,
-    /** node, host: its Node is Ready, and no SSH */
+    /** node, host. The Node is Ready but not reachable over SSH. */
     LEAVING_NODE_UNREACHED,
-    /** nodes: none of these servers runs the cluster and can be reached */
+    /** nodes. None of these servers is both reachable and running the cluster. */
     CLUSTER_NOT_REACHED,
-    /** pod; the server's words in the detail */
+    /** pod; the API server's message is in the detail */
     EVICTION_BLOCKED,
     /** node, found */
     NODE_LEFTOVERS,
@@ -499,19 +507,19 @@ public enum ProblemCode {
     DRILL_NOT_WHOLE,
     /** found (changes), nodes */
     OTHERS_WOULD_CHANGE,
-    /** rules (how many), nodes, node (that comes) */
+    /** rules (their number), nodes, node (the new node) */
     OTHERS_LET_IN,
-    /** node, found, required: what keeps a new node from joining */
+    /** node, found, required. These prevent a new node from joining. */
     ADD_VIP_UNREACHED,
     ADD_SAN_MISSING,
     ADD_NOT_HEALTHY,
     ADD_NODE_TAKEN,
     ADD_VERSION_SKEW,
     ADD_FLAGS_DIFFER,
-    /** node, found (its conditions): the API does not call it Ready any more */
+    /** node, found (its conditions). The Node is no longer Ready. */
     NODE_AWAY,
 
-    // What Hearth puts right.
+    // Remediations.
     /** node, found */
     MEND_VIP_CONFIGURED,
     MEND_K3S_RUNS,
@@ -527,12 +535,12 @@ public enum ProblemCode {
     STEP_TIMEOUT,
     /** step, seconds */
     STEP_STUCK,
-    /** step, code: a fault of Hearth; the code is the same wherever the same fault happens */
+    /** step, code. A bug in Hearth; the same bug always yields the same code. */
     UNEXPECTED,
-    /** fault, found, path (of the report); code unsaved when there is none */
+    /** fault, found, path (of the crash report); code is "unsaved" if there is no report */
     HEARTH_FAULT;
 
-    /** As in keys of texts and in machine-readable output: {@code ssh-auth-failed}. */
+    /** Returns the id used in text keys and machine-readable output, such as {@code ssh-auth-failed}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -3,7 +3,10 @@ package dev.hearth.domain.problem;
 
 import org.jspecify.annotations.Nullable;
 
-/** Carries a {@link Problem} out of a port or a step. Adapters translate their library's exceptions into it, once. */
+/**
+ * Carries a {@link Problem} out of a port or a step. Adapters translate their library's exceptions into this type once,
+ * at the boundary.
+ */
 public final class ProblemException extends Exception {
     private static final long serialVersionUID = 1L;
     private final transient Problem problem;

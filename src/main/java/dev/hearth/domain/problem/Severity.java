@@ -4,14 +4,15 @@ package dev.hearth.domain.problem;
 import java.util.Locale;
 
 /**
- * How much a problem weighs. Only {@link #BLOCKING} stops; {@link #SHOULD_FIX} may be accepted, and that is recorded.
+ * The severity of a problem. Only {@link #BLOCKING} stops an operation. The user may accept a {@link #SHOULD_FIX}
+ * problem, which is recorded.
  */
 public enum Severity {
     BLOCKING,
     SHOULD_FIX,
     INFO;
 
-    /** As in keys of texts: {@code should-fix}. */
+    /** Returns the id used in text keys, such as {@code should-fix}. */
     public String id() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

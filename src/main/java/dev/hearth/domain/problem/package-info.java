@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What can be wrong, as values: a code, the field it belongs to, and what to do about it. Tested by tables; every code
- * has texts in every language (TextsTest).
+ * Errors and warnings as values, each with a code, a field and a suggested fix. A test checks that every code has texts
+ * in every language.
  */
 @NullMarked
 package dev.hearth.domain.problem;

@@ -3,7 +3,7 @@ package dev.hearth.domain.release;
 
 import java.util.Optional;
 
-/** Processor architectures that k3s is released for and that Hearth installs. */
+/** The CPU architectures that k3s is released for and that Hearth supports. */
 public enum Arch {
     AMD64("amd64"),
     ARM64("arm64");
@@ -14,13 +14,13 @@ public enum Arch {
         this.id = id;
     }
 
-    /** As in names of release files. */
+    /** Returns the name used in release file names. */
     public String id() {
         return id;
     }
 
-    /** From what {@code uname -m} prints. */
-    public static Optional<Arch> ofMachine(String uname) {
+    /** Parses the output of {@code uname -m}. */
+    public static Optional<Arch> fromUname(String uname) {
         return switch (uname) {
             case "x86_64", "amd64" -> Optional.of(AMD64);
             case "aarch64", "arm64" -> Optional.of(ARM64);

@@ -2,41 +2,47 @@
 package dev.hearth.domain.release;
 
 /**
- * A container image by its parts, read as container runtimes do.
+ * A container image reference, parsed the way container runtimes parse it.
  *
- * @param registry {@code ghcr.io}, with its port when there is one
- * @param path {@code library/traefik}
- * @param reference its digest when it has one, else its tag
+ * @param registry such as {@code ghcr.io}, including the port if there is one
+ * @param path such as {@code library/traefik}
+ * @param reference the digest if there is one, otherwise the tag
  */
 public record ImageName(String registry, String path, String reference) {
-    private static final String HUB = "docker.io";
+    private static final String DOCKER_HUB = "docker.io";
 
-    /** What stands before the first slash is a host when it looks like one, else it is Docker Hub's. */
+    /**
+     * Parses an image reference. The part before the first slash is the registry if it looks like a host; otherwise the
+     * registry is Docker Hub.
+     */
     public static ImageName of(String image) {
         int slash = image.indexOf('/');
         String first = slash < 0 ? "" : image.substring(0, slash);
-        boolean host = first.contains(".") || first.contains(":") || first.equals("localhost");
-        String registry = host ? first : HUB;
-        String rest = host ? image.substring(slash + 1) : image;
+        boolean hasRegistry = first.contains(".") || first.contains(":") || first.equals("localhost");
+        String registry = hasRegistry ? first : DOCKER_HUB;
+        String rest = hasRegistry ? image.substring(slash + 1) : image;
         int digest = rest.indexOf('@');
-        String named = digest < 0 ? rest : rest.substring(0, digest);
-        int tag = named.indexOf(':');
-        String path = tag < 0 ? named : named.substring(0, tag);
-        String reference = digest >= 0 ? rest.substring(digest + 1) : tag < 0 ? "latest" : named.substring(tag + 1);
+        String withoutDigest = digest < 0 ? rest : rest.substring(0, digest);
+        int tag = withoutDigest.indexOf(':');
+        String path = tag < 0 ? withoutDigest : withoutDigest.substring(0, tag);
+        String reference =
+                digest >= 0 ? rest.substring(digest + 1) : tag < 0 ? "latest" : withoutDigest.substring(tag + 1);
         return new ImageName(
-                registry, registry.equals(HUB) && !path.contains("/") ? "library/" + path : path, reference);
+                registry, registry.equals(DOCKER_HUB) && !path.contains("/") ? "library/" + path : path, reference);
     }
 
-    public boolean sameRepository(ImageName other) {
+    public boolean hasSameRepository(ImageName other) {
         return registry.equals(other.registry) && path.equals(other.path);
     }
 
-    /** Whether its tag is of a newer version; of a digest and of a tag without numbers nobody can tell. */
-    public boolean upgrades(ImageName other) {
-        return numbered() && other.numbered() && Releases.newer(reference, other.reference);
+    /**
+     * Returns whether this tag is a newer version. Digests and tags without digits cannot be compared and yield false.
+     */
+    public boolean isNewerThan(ImageName other) {
+        return hasVersionTag() && other.hasVersionTag() && Releases.isNewer(reference, other.reference);
     }
 
-    private boolean numbered() {
+    private boolean hasVersionTag() {
         return !reference.contains(":") && reference.matches(".*\\d.*");
     }
 }

@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A version of k3s, as {@code v1.36.3+k3s1}: Kubernetes's own, and k3s's build of it. */
+/** A k3s version such as {@code v1.36.3+k3s1}: the Kubernetes version plus the k3s build number. */
 public record K3sVersion(int major, int minor, int patch, int build) implements Comparable<K3sVersion> {
-    private static final Pattern TEXT = Pattern.compile("v(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})\\+k3s(\\d{1,4})");
+    private static final Pattern PATTERN = Pattern.compile("v(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})\\+k3s(\\d{1,4})");
     private static final Comparator<K3sVersion> ORDER = Comparator.comparingInt(K3sVersion::major)
             .thenComparingInt(K3sVersion::minor)
             .thenComparingInt(K3sVersion::patch)
             .thenComparingInt(K3sVersion::build);
 
-    /** Empty for anything else, release candidates too. */
+    /** Parses a release version. Returns empty for anything else, including release candidates. */
     public static Optional<K3sVersion> parse(String text) {
-        Matcher parts = TEXT.matcher(text);
+        Matcher parts = PATTERN.matcher(text);
         return parts.matches()
                 ? Optional.of(new K3sVersion(
                         Integer.parseInt(parts.group(1)),
@@ -27,32 +27,32 @@ public record K3sVersion(int major, int minor, int patch, int build) implements 
                 : Optional.empty();
     }
 
-    /** Whether the two differ in the patch and the build alone. */
-    public boolean sameMinor(K3sVersion other) {
+    /** Returns whether the versions differ at most in patch and build number. */
+    public boolean isSameMinor(K3sVersion other) {
         return major == other.major && minor == other.minor;
     }
 
-    /** The same of two texts; one that is no version of k3s is like no other. */
-    public static boolean sameMinor(String one, String other) {
-        return one.equals(other)
-                || parse(one)
+    /** Compares two version strings in the same way. A string that is not a k3s version matches only itself. */
+    public static boolean isSameMinor(String first, String other) {
+        return first.equals(other)
+                || parse(first)
                         .filter(version ->
-                                parse(other).filter(version::sameMinor).isPresent())
+                                parse(other).filter(version::isSameMinor).isPresent())
                         .isPresent();
     }
 
-    /** Whether an upgrade leads from this one to that one: a newer patch or build of the same minor. */
-    public boolean patchedBy(K3sVersion newer) {
-        return sameMinor(newer) && compareTo(newer) < 0;
+    /** Returns whether the given version is a newer patch or build of the same minor version. */
+    public boolean canUpgradeTo(K3sVersion newer) {
+        return isSameMinor(newer) && compareTo(newer) < 0;
     }
 
-    /** Whether an upgrade leads from all of them to that one; those that are there already need none. */
-    public static boolean leads(Collection<String> running, String planned) {
+    /** Returns whether every running version equals the planned one or can be upgraded to it. */
+    public static boolean canAllUpgradeTo(Collection<String> running, String planned) {
         return running.stream()
                 .allMatch(text -> text.equals(planned)
                         || parse(text)
                                 .filter(version -> parse(planned)
-                                        .filter(version::patchedBy)
+                                        .filter(version::canUpgradeTo)
                                         .isPresent())
                                 .isPresent());
     }

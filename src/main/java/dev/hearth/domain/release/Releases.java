@@ -13,43 +13,50 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The set of versions that is installed together (resources/releases.yaml).
+ * The set of component versions that are installed together (resources/releases.yaml).
  *
- * @param others all other components, by name as in releases.yaml
+ * @param components all other components, by their name in releases.yaml
  */
-public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> others) {
+public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> components) {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
 
     public Releases {
-        others = Map.copyOf(others);
+        components = Map.copyOf(components);
     }
 
-    /** @throws IllegalArgumentException when the set has no such component */
+    /**
+     * Returns a component by name.
+     *
+     * @throws IllegalArgumentException if there is no such component
+     */
     public Component component(String name) {
-        Component component = others.get(name);
+        Component component = components.get(name);
         if (component == null) {
             throw new IllegalArgumentException("no " + name + " among the releases");
         }
         return component;
     }
 
-    /** What the other set has newer versions of, with those versions; k3s is {@code k3s}. */
-    public SortedMap<String, String> newer(Releases other) {
+    /**
+     * Returns the components that are newer in the other set, with their versions there. The key for k3s is
+     * {@code k3s}.
+     */
+    public SortedMap<String, String> findNewerIn(Releases other) {
         SortedMap<String, String> newer = other.versions();
-        Map<String, String> own = versions();
-        newer.entrySet().removeIf(there -> !newer(there.getValue(), own.getOrDefault(there.getKey(), "")));
+        Map<String, String> current = versions();
+        newer.entrySet().removeIf(entry -> !isNewer(entry.getValue(), current.getOrDefault(entry.getKey(), "")));
         return newer;
     }
 
     private SortedMap<String, String> versions() {
         SortedMap<String, String> versions = new TreeMap<>(Map.of("k3s", k3s.version(), "kube-vip", kubeVip.version()));
-        others.forEach((name, component) -> versions.put(name, component.version()));
+        components.forEach((name, component) -> versions.put(name, component.version()));
         return versions;
     }
 
-    /** By the numbers in them, whatever stands between. */
-    static boolean newer(String version, String than) {
-        return Arrays.compare(numbers(version), numbers(than)) > 0;
+    /** Compares two versions by the numbers they contain, ignoring all other characters. */
+    static boolean isNewer(String version, String baseline) {
+        return Arrays.compare(numbers(version), numbers(baseline)) > 0;
     }
 
     private static long[] numbers(String version) {
@@ -60,16 +67,16 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> others) 
     }
 
     /**
-     * The manifests that a whole platform is made of, by component.
+     * Returns the manifests of the whole platform, ordered by component.
      *
-     * @param highAvailability whether Argo CD's HA manifest is needed and not the other one
+     * @param highAvailability whether to include Argo CD's HA manifest instead of the standard one
      */
-    public List<Download> manifests(boolean highAvailability) {
-        String other = highAvailability ? "manifest" : "ha";
-        List<Download> all = new ArrayList<>();
-        new TreeMap<>(others)
+    public List<ReleaseFile> manifests(boolean highAvailability) {
+        String excludedKey = highAvailability ? "manifest" : "ha";
+        List<ReleaseFile> all = new ArrayList<>();
+        new TreeMap<>(components)
                 .forEach((component, release) -> new TreeMap<>(release.files()).forEach((key, file) -> {
-                    if (!(component.equals("argo-cd") && key.equals(other))) {
+                    if (!(component.equals("argo-cd") && key.equals(excludedKey))) {
                         all.add(file);
                     }
                 }));
@@ -77,57 +84,77 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> others) 
     }
 
     /**
-     * @param version as {@code v1.36.3+k3s1}
-     * @param images airgap image archives; an architecture may be missing, then nodes pull
+     * A k3s release.
+     *
+     * @param version such as {@code v1.36.3+k3s1}
+     * @param images the air-gap image archives; if an architecture is missing, its nodes pull the images
      */
-    public record K3s(String version, Download installer, Map<Arch, Download> binary, Map<Arch, Download> images) {
+    public record K3s(
+            String version, ReleaseFile installer, Map<Arch, ReleaseFile> binary, Map<Arch, ReleaseFile> images) {
         public K3s {
             binary = Map.copyOf(binary);
             images = Map.copyOf(images);
         }
 
         /**
-         * The same with the program of another version, whose sum the release itself publishes.
+         * Returns this release with the binaries of another version, which are verified against the checksums that the
+         * release publishes.
          *
-         * @return empty for what was never released, and when addresses do not name the version, as upstream's do
+         * @return empty if the text is not a release version, or the URLs do not contain the version as upstream URLs
+         *     do
          */
-        public Optional<K3s> at(String other) {
-            if (other.equals(version)) {
+        public Optional<K3s> withVersion(String targetVersion) {
+            if (targetVersion.equals(version)) {
                 return Optional.of(this);
             }
-            boolean named = K3sVersion.parse(other).isPresent()
-                    && binary.values().stream().allMatch(file -> file.names(version));
-            return named
-                    ? Optional.of(new K3s(other, installer, moved(binary, other), moved(images, other)))
+            boolean urlsContainVersion = K3sVersion.parse(targetVersion).isPresent()
+                    && binary.values().stream().allMatch(file -> file.urlContainsVersion(version));
+            return urlsContainVersion
+                    ? Optional.of(new K3s(
+                            targetVersion,
+                            installer,
+                            withFileVersions(binary, targetVersion),
+                            withFileVersions(images, targetVersion)))
                     : Optional.empty();
         }
 
-        /** What a machine gets that joins others with that version: no other minor, as far as theirs can be had. */
-        public K3s beside(String running) {
-            return K3sVersion.sameMinor(running, version) ? this : at(running).orElse(this);
+        /**
+         * Returns the release for a node that joins a cluster running the given version. It has the same minor version
+         * if that can be downloaded.
+         */
+        public K3s compatibleWith(String running) {
+            return K3sVersion.isSameMinor(running, version)
+                    ? this
+                    : withVersion(running).orElse(this);
         }
 
-        private Map<Arch, Download> moved(Map<Arch, Download> files, String other) {
+        private Map<Arch, ReleaseFile> withFileVersions(Map<Arch, ReleaseFile> files, String targetVersion) {
             return files.entrySet().stream()
                     .collect(Collectors.toMap(
-                            Map.Entry::getKey, file -> file.getValue().moved(version, other)));
+                            Map.Entry::getKey, file -> file.getValue().withVersion(version, targetVersion)));
         }
     }
 
     public record KubeVip(String version, String image) {}
 
     /**
-     * @param image null when the manifest names its images itself
-     * @param files by key, as {@code manifest}, {@code crds}
+     * A release of a platform component.
+     *
+     * @param image null if the manifest specifies its own images
+     * @param files the files by key, such as {@code manifest} or {@code crds}
      */
-    public record Component(String version, @Nullable String image, Map<String, Download> files) {
+    public record Component(String version, @Nullable String image, Map<String, ReleaseFile> files) {
         public Component {
             files = Map.copyOf(files);
         }
 
-        /** @throws IllegalArgumentException when it has no such file */
-        public Download file(String key) {
-            Download file = files.get(key);
+        /**
+         * Returns a file by key.
+         *
+         * @throws IllegalArgumentException if there is no such file
+         */
+        public ReleaseFile file(String key) {
+            ReleaseFile file = files.get(key);
             if (file == null) {
                 throw new IllegalArgumentException("no " + key + " among the files of " + version);
             }

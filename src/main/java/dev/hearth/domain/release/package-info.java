@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Which versions are installed and where their files come from. Pure. */
+/** Component versions and their download locations. No I/O. */
 @NullMarked
 package dev.hearth.domain.release;
 

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
 /**
- * A value that is never shown: not by {@code toString}, not in an exception, not by serialisation. Whoever needs its
- * bytes asks for them at the last moment and hands them to a stream.
+ * A sensitive value that is never exposed by {@code toString}, exceptions or serialization. Callers reveal the bytes as
+ * late as possible and pass them to a stream.
  */
 public final class Secret {
     private final byte[] utf8;
@@ -19,17 +19,17 @@ public final class Secret {
         return new Secret(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Takes a copy; the caller may wipe its own array. */
+    /** Copies the bytes, so the caller may wipe its array. */
     public static Secret of(byte[] utf8) {
         return new Secret(utf8.clone());
     }
 
-    /** A copy of the bytes, for a stream or a library; never for a string that is kept. */
+    /** Returns a copy of the bytes for a stream or a library. Do not keep them in a string. */
     public byte[] reveal() {
         return utf8.clone();
     }
 
-    /** The value as text, for libraries that take nothing else. */
+    /** Returns the value as a string, for libraries that accept nothing else. */
     public String revealText() {
         return new String(utf8, StandardCharsets.UTF_8);
     }
@@ -43,7 +43,7 @@ public final class Secret {
         return other instanceof Secret that && MessageDigest.isEqual(utf8, that.utf8);
     }
 
-    /** The same for all secrets, so that a hash tells nothing. */
+    /** Returns a constant, so that the hash reveals nothing about the value. */
     @Override
     public int hashCode() {
         return 1;

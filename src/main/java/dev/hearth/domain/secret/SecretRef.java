@@ -2,9 +2,9 @@
 package dev.hearth.domain.secret;
 
 /**
- * The name of a secret; drafts and plan files hold the name, a {@code SecretStore} the value.
+ * The name of a secret. Drafts and plan files contain only the name; the secret store has the value.
  *
- * @param name kebab-case words joined by slashes: {@code node1/sudo-password}, {@code cluster/token}
+ * @param name kebab-case segments joined by slashes, such as {@code node1/sudo-password} or {@code cluster/token}
  */
 public record SecretRef(String name) {
     public SecretRef {
@@ -13,7 +13,7 @@ public record SecretRef(String name) {
         }
     }
 
-    /** Password of the SSH user, also asked by keyboard-interactive. */
+    /** The SSH user's password, which is also used for keyboard-interactive authentication. */
     public static SecretRef sshPassword(String node) {
         return new SecretRef(node + "/ssh-password");
     }
@@ -26,32 +26,35 @@ public record SecretRef(String name) {
         return new SecretRef(node + "/key-passphrase");
     }
 
-    /** The secret half of the DNS provider's credential: secret access key, token or TSIG key. */
+    /** The secret part of the DNS provider's credential: a secret access key, token or TSIG key. */
     public static SecretRef dnsCredential() {
         return new SecretRef("dns/credential");
     }
 
-    /** The token that may push over HTTPS. */
+    /** The token for pushing over HTTPS. */
     public static SecretRef gitToken() {
         return new SecretRef("git/token");
     }
 
-    /** Passphrase of the private key for Git. */
+    /** The passphrase of the private key for Git. */
     public static SecretRef gitKeyPassphrase() {
         return new SecretRef("git/key-passphrase");
     }
 
-    /** Opens the recovery kit. */
+    /** The passphrase of the recovery kit. */
     public static SecretRef recoveryPassphrase() {
         return new SecretRef("recovery/passphrase");
     }
 
-    /** Opens the kit that a new cluster takes its keys from. */
+    /** The passphrase of the recovery kit that a new cluster restores its keys from. */
     public static SecretRef restorePassphrase() {
         return new SecretRef("recovery/restore-passphrase");
     }
 
-    /** Opens a kit that is checked, which may be an old copy: never taken for the cluster's own, and never kept. */
+    /**
+     * The passphrase of a recovery kit that is being verified. The kit may be an old copy, so this is never used as the
+     * cluster's passphrase and never stored.
+     */
     public static SecretRef checkPassphrase() {
         return new SecretRef("recovery/check-passphrase");
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Values that must never be printed. Tested for what their toString and exceptions say. */
+/** Sensitive values that must never be printed, and their redaction. */
 @NullMarked
 package dev.hearth.domain.secret;
 

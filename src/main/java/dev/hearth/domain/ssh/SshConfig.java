@@ -10,205 +10,216 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * OpenSSH's client configuration, as far as it tells how machines are reached (ssh_config(5)): Host with patterns,
- * Match with all, host and originalhost, Include, HostName, User, Port, IdentityFile, IdentityAgent, ProxyJump,
- * ProxyCommand. For each of them the first value counts.
+ * Parses the connection settings in an OpenSSH client configuration (ssh_config(5)). It supports Host with patterns,
+ * Match with all, host and originalhost, Include, HostName, User, Port, IdentityFile, IdentityAgent, ProxyJump and
+ * ProxyCommand. For each keyword the first value wins.
  */
 public final class SshConfig {
-    /** As deep as OpenSSH goes (readconf.c, READCONF_MAX_DEPTH). */
-    private static final int DEEPEST = 16;
+    /** The same limit as OpenSSH (readconf.c, READCONF_MAX_DEPTH). */
+    private static final int MAX_INCLUDE_DEPTH = 16;
 
-    private final Computer computer;
+    private final LocalSystem localSystem;
     private final List<Setting> settings = new ArrayList<>();
-    private final List<String> unjudged = new ArrayList<>();
+    private final List<String> unsupportedMatches = new ArrayList<>();
     private final Set<String> aliases = new LinkedHashSet<>();
-    private boolean endless;
+    private boolean includeDepthExceeded;
 
-    /** What the configuration speaks of beside itself. */
+    /** Provides the files and environment values that a configuration refers to. */
     @FunctionalInterface
-    public interface Computer {
-        /** @param pattern a path with wildcards, as an Include has it; texts in the order of the files' names */
-        List<String> texts(String pattern);
+    public interface LocalSystem {
+        /**
+         * Returns the contents of the matching files, ordered by file name.
+         *
+         * @param pattern an Include path, which may contain wildcards
+         */
+        List<String> readFiles(String pattern);
 
-        /** @param path may begin with ~ */
-        default boolean there(String path) {
+        /**
+         * Returns whether a file exists.
+         *
+         * @param path may start with ~
+         */
+        default boolean fileExists(String path) {
             return true;
         }
 
         /**
-         * @param token {@code u} for the user's name here, {@code i} for their number, {@code l} for the name of this
-         *     computer; empty where it has none
+         * Returns the value of a local token, or empty if it is unavailable.
+         *
+         * @param token {@code u} for the local user name, {@code i} for the user ID, {@code l} for the local host name
          */
-        default Optional<String> local(char token) {
+        default Optional<String> resolveToken(char token) {
             return Optional.empty();
         }
 
-        /** Of the environment. */
-        default Optional<String> variable(String name) {
+        default Optional<String> environmentVariable(String name) {
             return Optional.empty();
         }
     }
 
-    private SshConfig(Computer computer) {
-        this.computer = computer;
+    private SshConfig(LocalSystem localSystem) {
+        this.localSystem = localSystem;
     }
 
-    public static SshConfig parse(String text, Computer computer) {
-        SshConfig config = new SshConfig(computer);
+    public static SshConfig parse(String text, LocalSystem localSystem) {
+        SshConfig config = new SshConfig(localSystem);
         config.read(text, List.of(), 0);
         return config;
     }
 
-    /** The machines that are named without wildcards, in their order. */
+    /** Returns the hosts that are named without wildcards, in file order. */
     public List<SshHost> hosts() {
-        return aliases.stream().map(this::host).toList();
+        return aliases.stream().map(this::resolve).toList();
     }
 
-    /** Lines with a Match that only a running ssh could judge: what is under them was left out. */
-    public List<String> unjudged() {
-        return List.copyOf(unjudged);
+    /** Returns the Match lines that only ssh itself can evaluate. Their settings were ignored. */
+    public List<String> unsupportedMatches() {
+        return List.copyOf(unsupportedMatches);
     }
 
     /**
-     * Whether files include one another so deep that OpenSSH gives up; so does this, and what was read by then is not
-     * all.
+     * Returns whether Include nesting exceeded OpenSSH's limit. Parsing stops at that point, so the result is
+     * incomplete.
      */
-    public boolean endless() {
-        return endless;
+    public boolean isIncludeDepthExceeded() {
+        return includeDepthExceeded;
     }
 
-    /** The socket of the agent that holds for every machine; empty where none is said, which is the environment's. */
-    public Optional<String> agent() {
-        SshTokens tokens = new SshTokens(bare(""), "", computer);
-        return first("", "", "identityagent")
+    /** Returns the agent socket that applies to all hosts, or empty if the one from the environment applies. */
+    public Optional<String> agentSocket() {
+        SshTokenExpander tokens = new SshTokenExpander(resolveEndpoint(""), "", localSystem);
+        return firstValue("", "", "identityagent")
                 .filter(text -> !text.equalsIgnoreCase("none") && !text.equals("SSH_AUTH_SOCK"))
-                .flatMap(text -> text.matches("\\$\\w+") ? computer.variable(text.substring(1)) : tokens.path(text));
+                .flatMap(text -> text.matches("\\$\\w+")
+                        ? localSystem.environmentVariable(text.substring(1))
+                        : tokens.expandPath(text));
     }
 
-    /** How that name is reached. */
-    SshHost host(String alias) {
-        SshHost bare = bare(alias);
-        SshTokens tokens =
-                new SshTokens(bare, first(alias, bare.host(), "hostkeyalias").orElse(""), computer);
-        Optional<String> jump = first(alias, bare.host(), "proxyjump")
+    /** Returns the connection settings for an alias. */
+    SshHost resolve(String alias) {
+        SshHost endpoint = resolveEndpoint(alias);
+        SshTokenExpander tokens = new SshTokenExpander(
+                endpoint, firstValue(alias, endpoint.host(), "hostkeyalias").orElse(""), localSystem);
+        Optional<String> jump = firstValue(alias, endpoint.host(), "proxyjump")
                 .filter(text -> !text.equalsIgnoreCase("none"))
-                .map(tokens::jump);
-        // ProxyJump and ProxyCommand: the one that comes first counts, as in OpenSSH.
-        boolean command = jump.isEmpty()
-                && first(alias, bare.host(), "proxycommand")
+                .map(tokens::expandProxyJump);
+        // As in OpenSSH, whichever of ProxyJump and ProxyCommand comes first wins.
+        boolean usesProxyCommand = jump.isEmpty()
+                && firstValue(alias, endpoint.host(), "proxycommand")
                         .filter(text -> !text.equalsIgnoreCase("none"))
                         .isPresent();
         return new SshHost(
                 alias,
-                bare.host(),
-                bare.user(),
-                bare.port(),
-                key(alias, bare.host(), tokens),
-                jump.map(this::jump).orElse(""),
-                command);
+                endpoint.host(),
+                endpoint.user(),
+                endpoint.port(),
+                findIdentityFile(alias, endpoint.host(), tokens),
+                jump.map(this::resolveJumpHost).orElse(""),
+                usesProxyCommand);
     }
 
-    /** Without what it takes to get there. */
-    private SshHost bare(String alias) {
-        String host = first(alias, alias, "hostname")
-                .map(name -> SshTokens.hostName(name, alias))
+    /** Returns the host, user and port of an alias, without key or proxy settings. */
+    private SshHost resolveEndpoint(String alias) {
+        String host = firstValue(alias, alias, "hostname")
+                .map(name -> SshTokenExpander.expandHostName(name, alias))
                 .orElse(alias);
         return new SshHost(
                 alias,
                 host,
-                first(alias, host, "user").orElse(""),
-                first(alias, host, "port").orElse(""),
+                firstValue(alias, host, "user").orElse(""),
+                firstValue(alias, host, "port").orElse(""),
                 "",
                 "",
                 false);
     }
 
-    /** OpenSSH tries all of them; here it is the first that there is. */
-    private String key(String alias, String host, SshTokens tokens) {
+    /** Returns the first identity file that exists, or else the first one listed. OpenSSH tries all of them. */
+    private String findIdentityFile(String alias, String host, SshTokenExpander tokens) {
         List<String> paths = values(alias, host, "identityfile")
                 .filter(path -> !path.equalsIgnoreCase("none"))
-                .flatMap(path -> tokens.path(path).stream())
+                .flatMap(path -> tokens.expandPath(path).stream())
                 .toList();
         return paths.stream()
-                .filter(computer::there)
+                .filter(localSystem::fileExists)
                 .findFirst()
                 .or(() -> paths.stream().findFirst())
                 .orElse("");
     }
 
-    /** A jump host may be an alias itself. Of several, the text stays as it is. */
-    private String jump(String text) {
-        String plain = text.startsWith("ssh://") ? text.substring(6) : text;
-        HostLines one = HostLines.parse(plain);
-        if (plain.contains(",") || one.hosts().size() != 1) {
+    /** Resolves a jump host, which may itself be an alias. A chain of several hosts is returned unchanged. */
+    private String resolveJumpHost(String text) {
+        String withoutScheme = text.startsWith("ssh://") ? text.substring(6) : text;
+        SshHostList parsed = SshHostList.parse(withoutScheme);
+        if (withoutScheme.contains(",") || parsed.hosts().size() != 1) {
             return text;
         }
-        SshHost written = one.hosts().getFirst();
-        if (!aliases.contains(written.host())) {
-            return plain;
+        SshHost specified = parsed.hosts().getFirst();
+        if (!aliases.contains(specified.host())) {
+            return withoutScheme;
         }
-        SshHost known = bare(written.host());
+        SshHost resolved = resolveEndpoint(specified.host());
         return new SshHost(
                         "",
-                        known.host(),
-                        written.user().isEmpty() ? known.user() : written.user(),
-                        written.port().isEmpty() ? known.port() : written.port(),
+                        resolved.host(),
+                        specified.user().isEmpty() ? resolved.user() : specified.user(),
+                        specified.port().isEmpty() ? resolved.port() : specified.port(),
                         "",
                         "",
                         false)
                 .destination();
     }
 
-    private Optional<String> first(String alias, String host, String keyword) {
+    private Optional<String> firstValue(String alias, String host, String keyword) {
         return values(alias, host, keyword).findFirst();
     }
 
     private Stream<String> values(String alias, String host, String keyword) {
         return settings.stream()
                 .filter(setting -> setting.keyword().equals(keyword)
-                        && setting.under().stream().allMatch(block -> block.holds(alias, host)))
+                        && setting.blocks().stream().allMatch(block -> block.appliesTo(alias, host)))
                 .map(Setting::value);
     }
 
-    private void read(String text, List<SshBlock> around, int depth) {
-        List<SshBlock> under = around;
+    private void read(String text, List<SshConfigBlock> enclosing, int depth) {
+        List<SshConfigBlock> blocks = enclosing;
         for (String line : text.lines().toList()) {
-            List<String> words = SshWords.of(line);
-            if (endless || words.size() < 2) {
+            List<String> tokens = SshConfigTokenizer.tokenize(line);
+            if (includeDepthExceeded || tokens.size() < 2) {
                 continue;
             }
-            String keyword = words.getFirst().toLowerCase(Locale.ROOT);
-            List<String> values = words.subList(1, words.size());
+            String keyword = tokens.getFirst().toLowerCase(Locale.ROOT);
+            List<String> values = tokens.subList(1, tokens.size());
             switch (keyword) {
                 case "host" -> {
-                    under = inside(around, SshBlock.host(values));
-                    values.stream().filter(SshBlock::plain).forEach(aliases::add);
+                    blocks = nest(enclosing, SshConfigBlock.forHost(values));
+                    values.stream().filter(SshConfigBlock::isLiteral).forEach(aliases::add);
                 }
                 case "match" -> {
-                    under = inside(around, SshBlock.match(values));
-                    if (!SshBlock.judged(values)) {
-                        unjudged.add(line.strip());
+                    blocks = nest(enclosing, SshConfigBlock.forMatch(values));
+                    if (!SshConfigBlock.canEvaluate(values)) {
+                        unsupportedMatches.add(line.strip());
                     }
                 }
                 case "include" -> {
                     for (String pattern : values) {
-                        for (String included : endless ? List.<String>of() : computer.texts(pattern)) {
-                            endless = endless || depth == DEEPEST;
-                            read(included, under, depth + 1);
+                        for (String included :
+                                includeDepthExceeded ? List.<String>of() : localSystem.readFiles(pattern)) {
+                            includeDepthExceeded = includeDepthExceeded || depth == MAX_INCLUDE_DEPTH;
+                            read(included, blocks, depth + 1);
                         }
                     }
                 }
-                default -> settings.add(new Setting(under, keyword, values.getFirst()));
+                default -> settings.add(new Setting(blocks, keyword, values.getFirst()));
             }
         }
     }
 
-    /** What is included inside of a block holds only where the block does. */
-    private static List<SshBlock> inside(List<SshBlock> around, SshBlock block) {
-        List<SshBlock> all = new ArrayList<>(around);
+    /** Adds a block to the enclosing ones. A file included inside a block applies only where that block does. */
+    private static List<SshConfigBlock> nest(List<SshConfigBlock> enclosing, SshConfigBlock block) {
+        List<SshConfigBlock> all = new ArrayList<>(enclosing);
         all.add(block);
         return List.copyOf(all);
     }
 
-    private record Setting(List<SshBlock> under, String keyword, String value) {}
+    private record Setting(List<SshConfigBlock> blocks, String keyword, String value) {}
 }

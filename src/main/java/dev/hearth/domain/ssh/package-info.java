@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * PURE. How people write down machines that they reach by SSH: OpenSSH's client configuration, and lines of
- * user@host:port. Uses java.base and domain.net alone. Tested by tables.
+ * Parsers for OpenSSH client configuration and for lists of user@host:port. No I/O; depends only on java.base and
+ * {@code domain.network}.
  */
 @NullMarked
 package dev.hearth.domain.ssh;

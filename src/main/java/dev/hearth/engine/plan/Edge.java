@@ -2,33 +2,33 @@
 package dev.hearth.engine.plan;
 
 /**
- * A step must not start before {@code on} is ready.
+ * A dependency of a step, which must not start before the other step is ready.
  *
- * @param why text key under {@code edge.*} that says why, to people
+ * @param reasonKey the text key under {@code edge.*} that explains the dependency to the user
  */
-public record Edge(StepId on, Strength strength, String why) {
-    /** What happens without the edge. */
+public record Edge(StepId dependency, Strength strength, String reasonKey) {
+    /** What would happen without the edge. */
     public enum Strength {
-        /** The next call is refused, or ends in a dead state. */
+        /** The next call would be rejected or end in an unrecoverable state. */
         HARD,
-        /** It would heal by itself, but the order makes every symptom point at its cause. */
+        /** The cluster would recover by itself, but the recommended order keeps each symptom close to its cause. */
         GUIDANCE,
         /**
-         * Only the order: the other must have ended, well or not. What a step needs of it after all, it
-         * {@link StepContext#rely relies} on.
+         * Ordering only: the other step must have ended, successfully or not. A step that needs it to succeed after all
+         * calls {@link StepContext#requireSucceeded}.
          */
         SETTLED
     }
 
-    public static Edge hard(StepId on, String why) {
-        return new Edge(on, Strength.HARD, why);
+    public static Edge hard(StepId dependency, String reasonKey) {
+        return new Edge(dependency, Strength.HARD, reasonKey);
     }
 
-    public static Edge guidance(StepId on, String why) {
-        return new Edge(on, Strength.GUIDANCE, why);
+    public static Edge recommended(StepId dependency, String reasonKey) {
+        return new Edge(dependency, Strength.GUIDANCE, reasonKey);
     }
 
-    public static Edge settled(StepId on, String why) {
-        return new Edge(on, Strength.SETTLED, why);
+    public static Edge ordering(StepId dependency, String reasonKey) {
+        return new Edge(dependency, Strength.SETTLED, reasonKey);
     }
 }

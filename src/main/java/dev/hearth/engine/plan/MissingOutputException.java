@@ -2,8 +2,8 @@
 package dev.hearth.engine.plan;
 
 /**
- * A step asked for what no finished step has given: in a dry run that is to be expected, in a run it is a fault of the
- * plan.
+ * Thrown when a step requests an output that no finished step has produced. This is expected in a dry run; otherwise it
+ * is a bug in the plan.
  */
 public final class MissingOutputException extends RuntimeException {
     private static final long serialVersionUID = 1L;

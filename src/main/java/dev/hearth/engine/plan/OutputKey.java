@@ -2,8 +2,8 @@
 package dev.hearth.engine.plan;
 
 /**
- * The name of something that one step finds out and later ones use, as {@code node1/facts}.
+ * Identifies a value that one step produces and later steps use, such as {@code node1/facts}.
  *
- * @param type of the value; outputs live in memory alone and never reach the journal
+ * @param type the type of the value; outputs exist only in memory and are never written to the journal
  */
 public record OutputKey<T>(String name, Class<T> type) {}

@@ -17,109 +17,116 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Steps in an order that keeps every edge; immutable. A step's <em>ordinal</em> is its place in {@link #steps}, from 0.
+ * An immutable list of steps in topological order. A step's <em>ordinal</em> is its zero-based index in {@link #steps}.
  *
- * <p>Which edges hold is decided when the plan is made: in an overlapped run, guidance edges are shown and do not hold.
+ * <p>Which edges are enforced is decided when the plan is created. In a parallel run, recommended edges are displayed
+ * but not enforced.
  */
 public final class Plan {
     private final List<Step> steps;
     private final List<StepInfo> infos;
     private final Map<StepId, Integer> ordinals;
-    private final int[][] before;
-    private final int[][] after;
-    /** Of {@link #before}, those that must have ended well. */
-    private final int[][] needs;
+    private final int[][] predecessors;
+    private final int[][] successors;
+    /** The subset of {@link #predecessors} that must have succeeded. */
+    private final int[][] required;
 
-    private final boolean guidanceHolds;
-    private final Map<StepId, Past> past;
+    private final boolean enforceRecommendedEdges;
+    private final Map<StepId, DurationStats> durationStats;
 
-    private Plan(List<Step> steps, Map<StepId, Past> past, Map<StepId, Integer> ordinals, boolean guidanceHolds) {
+    private Plan(
+            List<Step> steps,
+            Map<StepId, DurationStats> durationStats,
+            Map<StepId, Integer> ordinals,
+            boolean enforceRecommendedEdges) {
         this.steps = List.copyOf(steps);
-        this.past = Map.copyOf(past);
+        this.durationStats = Map.copyOf(durationStats);
         this.infos = steps.stream()
                 .map(Step::info)
-                .map(info -> Optional.ofNullable(past.get(info.id()))
-                        .map(took -> info.taking(took.usual()))
+                .map(info -> Optional.ofNullable(durationStats.get(info.id()))
+                        .map(stats -> info.withExpectedDuration(stats.median()))
                         .orElse(info))
                 .toList();
         this.ordinals = Map.copyOf(ordinals);
-        this.guidanceHolds = guidanceHolds;
-        this.before = new int[steps.size()][];
-        this.needs = new int[steps.size()][];
-        List<List<Integer>> following = new ArrayList<>();
+        this.enforceRecommendedEdges = enforceRecommendedEdges;
+        this.predecessors = new int[steps.size()][];
+        this.required = new int[steps.size()][];
+        List<List<Integer>> successorLists = new ArrayList<>();
         for (int i = 0; i < steps.size(); i++) {
-            following.add(new ArrayList<>());
+            successorLists.add(new ArrayList<>());
         }
         for (int i = 0; i < steps.size(); i++) {
-            before[i] = places(steps.get(i), this::holds);
-            needs[i] = places(steps.get(i), edge -> holds(edge) && edge.strength() != Edge.Strength.SETTLED);
-            for (int earlier : before[i]) {
-                following.get(earlier).add(i);
+            predecessors[i] = dependencyOrdinals(steps.get(i), this::isEnforced);
+            required[i] = dependencyOrdinals(
+                    steps.get(i), edge -> isEnforced(edge) && edge.strength() != Edge.Strength.SETTLED);
+            for (int predecessor : predecessors[i]) {
+                successorLists.get(predecessor).add(i);
             }
         }
-        this.after = following.stream()
+        this.successors = successorLists.stream()
                 .map(list -> list.stream().mapToInt(Integer::intValue).toArray())
                 .toArray(int[][]::new);
     }
 
     /**
-     * Makes a plan, or says everything that is wrong with it.
+     * Creates a plan, or reports everything that is wrong with it.
      *
-     * @param guidanceHolds whether guidance edges hold steps back too
-     * @throws PlanFaultException for a duplicate id, an edge to nowhere, a cycle: all of them at once
+     * @param enforceRecommendedEdges whether recommended edges also delay steps
+     * @throws InvalidPlanException for duplicate ids, edges to unknown steps or a cycle
      */
-    public static Plan of(List<? extends Step> steps, boolean guidanceHolds) {
-        List<Step> sorted = PlanOrder.sort(steps);
-        return new Plan(sorted, Map.of(), places(sorted), guidanceHolds);
+    public static Plan of(List<? extends Step> steps, boolean enforceRecommendedEdges) {
+        List<Step> sorted = TopologicalSorter.sort(steps);
+        return new Plan(sorted, Map.of(), indexById(sorted), enforceRecommendedEdges);
     }
 
-    /** The same plan, with how long steps took before in the place of how long they take on ordinary machines. */
-    public Plan learned(Function<StepId, Optional<Past>> before) {
-        Map<StepId, Past> known = new HashMap<>();
-        ordinals.keySet().forEach(id -> before.apply(id).ifPresent(took -> known.put(id, took)));
-        return new Plan(steps, known, ordinals, guidanceHolds);
+    /** Returns a copy whose expected durations are replaced by those measured in earlier runs. */
+    public Plan withDurationStats(Function<StepId, Optional<DurationStats>> statsLookup) {
+        Map<StepId, DurationStats> known = new HashMap<>();
+        ordinals.keySet().forEach(id -> statsLookup.apply(id).ifPresent(stats -> known.put(id, stats)));
+        return new Plan(steps, known, ordinals, enforceRecommendedEdges);
     }
 
-    /** How long a step took before; empty when that is not known. */
-    public Optional<Past> past(int ordinal) {
-        return Optional.ofNullable(past.get(infos.get(ordinal).id()));
+    /** Returns how long a step took in earlier runs, or empty if that is unknown. */
+    public Optional<DurationStats> durationStats(int ordinal) {
+        return Optional.ofNullable(durationStats.get(infos.get(ordinal).id()));
     }
 
-    /** These steps and all that wait for them, in whatever way. */
-    public Set<StepId> behind(Set<StepId> some) {
-        Set<StepId> all = new HashSet<>(some);
+    /** Returns the given steps and all steps that depend on them, directly or transitively, by any kind of edge. */
+    public Set<StepId> withDependents(Set<StepId> ids) {
+        Set<StepId> all = new HashSet<>(ids);
         infos.stream()
-                .filter(info -> info.edges().stream().anyMatch(edge -> all.contains(edge.on())))
+                .filter(info -> info.edges().stream().anyMatch(edge -> all.contains(edge.dependency())))
                 .forEach(info -> all.add(info.id()));
         return all;
     }
 
-    /** The same plan without these steps and all that wait for them. */
-    public Plan without(Set<StepId> some) {
-        Set<StepId> left = behind(some);
-        List<Step> rest =
-                steps.stream().filter(step -> !left.contains(step.info().id())).toList();
-        return new Plan(rest, past, places(rest), guidanceHolds);
+    /** Returns a copy without the given steps and their dependents. */
+    public Plan withoutSteps(Set<StepId> ids) {
+        Set<StepId> removed = withDependents(ids);
+        List<Step> remaining = steps.stream()
+                .filter(step -> !removed.contains(step.info().id()))
+                .toList();
+        return new Plan(remaining, durationStats, indexById(remaining), enforceRecommendedEdges);
     }
 
-    private static Map<StepId, Integer> places(List<Step> steps) {
-        Map<StepId, Integer> places = new HashMap<>();
+    private static Map<StepId, Integer> indexById(List<Step> steps) {
+        Map<StepId, Integer> ordinalsById = new HashMap<>();
         for (Step step : steps) {
-            places.put(step.info().id(), places.size());
+            ordinalsById.put(step.info().id(), ordinalsById.size());
         }
-        return places;
+        return ordinalsById;
     }
 
-    private int[] places(Step step, Predicate<Edge> which) {
+    private int[] dependencyOrdinals(Step step, Predicate<Edge> filter) {
         return step.info().edges().stream()
-                .filter(which)
-                .mapToInt(edge -> Objects.requireNonNull(ordinals.get(edge.on())))
+                .filter(filter)
+                .mapToInt(edge -> Objects.requireNonNull(ordinals.get(edge.dependency())))
                 .distinct()
                 .sorted()
                 .toArray();
     }
 
-    /** In an order that keeps every edge, guidance too. */
+    /** Returns the steps in an order that respects all edges, including recommended ones. */
     public List<Step> steps() {
         return steps;
     }
@@ -136,55 +143,60 @@ public final class Plan {
         return Optional.ofNullable(ordinals.get(id));
     }
 
-    /** Whether this edge holds its step back in this plan. */
-    public boolean holds(Edge edge) {
-        return guidanceHolds || edge.strength() != Edge.Strength.GUIDANCE;
-    }
-
-    /** Ordinals that must have ended before this one; the array is the plan's own and is not to be changed. */
-    public int[] before(int ordinal) {
-        return before[ordinal];
-    }
-
-    /** Whether {@code earlier} must not only have ended but ended well. */
-    public boolean needs(int ordinal, int earlier) {
-        return Arrays.binarySearch(needs[ordinal], earlier) >= 0;
-    }
-
-    /** Ordinals that wait for this one; the array is the plan's own and is not to be changed. */
-    public int[] after(int ordinal) {
-        return after[ordinal];
+    /** Returns whether the edge delays its step in this plan. */
+    public boolean isEnforced(Edge edge) {
+        return enforceRecommendedEdges || edge.strength() != Edge.Strength.GUIDANCE;
     }
 
     /**
-     * How long it takes: the longest way through the steps.
-     *
-     * @param each by ordinal, how long that step takes; zero when there is nothing to do for it
+     * Returns the ordinals of the steps that must end before this one. The array is internal and must not be modified.
      */
-    public Duration longest(IntFunction<Duration> each) {
+    public int[] predecessors(int ordinal) {
+        return predecessors[ordinal];
+    }
+
+    /** Returns whether the predecessor must have succeeded, rather than merely ended. */
+    public boolean requiresSuccess(int ordinal, int predecessor) {
+        return Arrays.binarySearch(required[ordinal], predecessor) >= 0;
+    }
+
+    /** Returns the ordinals of the steps that wait for this one. The array is internal and must not be modified. */
+    public int[] successors(int ordinal) {
+        return successors[ordinal];
+    }
+
+    /**
+     * Returns the duration of the longest path through the plan.
+     *
+     * @param durationOf the duration of a step by ordinal; zero if it has nothing to do
+     */
+    public Duration criticalPathDuration(IntFunction<Duration> durationOf) {
         Duration[] ends = new Duration[steps.size()];
         Duration longest = Duration.ZERO;
         for (int i = 0; i < ends.length; i++) {
-            Duration begins = Arrays.stream(before[i])
-                    .mapToObj(earlier -> ends[earlier])
+            Duration start = Arrays.stream(predecessors[i])
+                    .mapToObj(predecessor -> ends[predecessor])
                     .max(Duration::compareTo)
                     .orElse(Duration.ZERO);
-            ends[i] = begins.plus(each.apply(i));
+            ends[i] = start.plus(durationOf.apply(i));
             longest = ends[i].compareTo(longest) > 0 ? ends[i] : longest;
         }
         return longest;
     }
 
-    /** Equal for plans of the same steps and holding edges; a resume with another one says what changed first. */
+    /**
+     * Returns a hash that is equal for plans with the same steps and enforced edges. Resuming with a different
+     * fingerprint first reports what changed.
+     */
     public String fingerprint() {
         TreeSet<String> lines = new TreeSet<>();
         for (Step step : steps) {
             lines.add(step.info().id() + "<"
                     + new TreeSet<>(step.info().edges().stream()
-                            .filter(this::holds)
-                            .map(Edge::on)
+                            .filter(this::isEnforced)
+                            .map(Edge::dependency)
                             .toList()));
         }
-        return Fingerprint.of(lines);
+        return PlanFingerprint.of(lines);
     }
 }

@@ -5,44 +5,46 @@ import dev.hearth.domain.problem.ProblemException;
 import java.util.List;
 
 /**
- * One thing that is looked at, changed when it must be, and looked at again. A step is a pair of a read-only question
- * and an idempotent answer to it; a dry run, a resume, a repair and a health check are the same steps asked again.
+ * A unit of work with a read-only probe and an idempotent apply, which is verified by probing again. Dry run, resume,
+ * repair and health check all run the same steps.
  */
 public interface Step {
     StepInfo info();
 
     /**
-     * Looks, and changes nothing.
+     * Inspects the current state without changing anything.
      *
-     * @throws ProblemException when it cannot look; with Retry.SOON the engine looks again while patience lasts
+     * @throws ProblemException if the probe fails; the engine retries a transient problem until the timeout
      */
-    Probe probe(StepContext context) throws ProblemException, InterruptedException;
+    ProbeResult probe(StepContext context) throws ProblemException, InterruptedException;
 
-    /** What it will hand on, as far as the desktop knows before anybody is asked; soon told. */
-    default List<Presumption> presumed() {
+    /** Returns the outputs that can be predicted from local data without any remote call. It must return quickly. */
+    default List<PredictedOutput> predictedOutputs() {
         return List.of();
     }
 
     /**
-     * Whether it only gets this computer ready for other steps: a cluster that stands is well without it, as one that
-     * another computer built.
+     * Returns whether the step only prepares this computer for other steps. An existing cluster is healthy without it,
+     * for example one built from another computer.
      */
-    default boolean prepares() {
+    default boolean isLocalPreparation() {
         return false;
     }
 
     /**
-     * What it changes at the most; a dry run shows it where the step cannot look yet, because an earlier one has not
-     * acted.
+     * Returns all changes that the step might make. A dry run shows them if the step cannot be probed until an earlier
+     * one is applied.
      */
-    default List<Change> foreseen() {
+    default List<PlannedChange> plannedChanges() {
         return List.of();
     }
 
     /**
-     * Acts; twice has the effect of once. Returning does not mean done: the engine probes until satisfied.
+     * Applies the change. It must be idempotent. Returning does not mean that the step is done, because the engine
+     * probes until it is satisfied.
      *
-     * @throws ProblemException when it cannot act; with Retry.SOON the engine tries again as often as patience says
+     * @throws ProblemException if the change fails; the engine retries a transient problem as often as the retry policy
+     *     allows
      */
-    void act(StepContext context) throws ProblemException, InterruptedException;
+    void apply(StepContext context) throws ProblemException, InterruptedException;
 }

@@ -5,51 +5,59 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What a running step may use of the run. */
+/** The services of a run that are available to a step. */
 public interface StepContext {
-    /** What earlier steps found out. */
+    /** Returns an output of an earlier step, if it is available. */
     <T> Optional<T> find(OutputKey<T> key);
 
     /**
-     * What an earlier step must have found out.
+     * Returns an output that an earlier step must have produced.
      *
-     * @throws MissingOutputException when no finished step gave it; a dry run turns that into {@link Probe.Unknown}
+     * @throws MissingOutputException if no finished step produced it; a dry run converts this to
+     *     {@link ProbeResult.Unknown}
      */
     default <T> T require(OutputKey<T> key) {
         return find(key).orElseThrow(() -> new MissingOutputException(key));
     }
 
     /**
-     * From here on a settled edge counts as a hard one. For a probe; an act comes too late to be skipped.
+     * Treats an ordering-only edge as a hard edge from here on. Call it from a probe, because it is too late to skip
+     * the step during apply.
      *
-     * @throws UnmetException when that step did not end well; this step is skipped then
+     * @throws UnmetDependencyException if that step did not succeed; this step is then skipped
      */
-    void rely(StepId on);
-
-    /** Whether this run has acted on the step, so that a failing service is failing since then and not from before. */
-    boolean acted();
+    void requireSucceeded(StepId dependency);
 
     /**
-     * Says how far an act is.
+     * Returns whether this run has applied the step. It distinguishes a service that has failed since the change from
+     * one that failed before.
+     */
+    boolean wasApplied();
+
+    /**
+     * Reports the progress of an apply.
      *
      * @param fraction 0 to 1
-     * @param note facts, as {@code 41 of 62 MB}
+     * @param note a short fact, such as {@code 41 of 62 MB}
      */
-    void progress(double fraction, String note);
+    void reportProgress(double fraction, String note);
 
-    /** Lets time pass in the middle of an act, where the second half needs what comes of the first. */
-    void pause(Duration time) throws InterruptedException;
+    /** Sleeps during an apply whose second half depends on the effect of the first. */
+    void sleep(Duration duration) throws InterruptedException;
 
-    /** The date, by the run's clock. */
+    /** Returns the current time according to the run's clock. */
     default Instant now() {
         return Instant.now();
     }
 
-    /** Since some moment, by the run's clock: for a step that measures, because dates are corrected. */
-    default Duration passed() {
+    /**
+     * Returns the time since an arbitrary origin according to the run's clock. Use it to measure durations, because the
+     * wall clock may be corrected.
+     */
+    default Duration elapsed() {
         return Duration.between(Instant.EPOCH, now());
     }
 
-    /** A line for the log, without secrets. */
+    /** Writes a log line, which must not contain secrets. */
     void log(String line);
 }

@@ -4,15 +4,15 @@ package dev.hearth.engine.plan;
 import java.util.regex.Pattern;
 
 /**
- * The stable name of a step; journal entries, logs, texts and pictures use the same one.
+ * The stable identifier of a step, used in journal entries, logs, texts and screenshots.
  *
- * @param value kebab-case words joined by slashes: {@code node2/join-server}; a node's name may have dots
+ * @param value kebab-case segments joined by slashes, such as {@code node2/join-server}; a node name may contain dots
  */
 public record StepId(String value) implements Comparable<StepId> {
-    private static final Pattern WORDS = Pattern.compile("[a-z0-9][a-z0-9.-]*(/[a-z0-9][a-z0-9-]*)*");
+    private static final Pattern FORMAT = Pattern.compile("[a-z0-9][a-z0-9.-]*(/[a-z0-9][a-z0-9-]*)*");
 
     public StepId {
-        if (!WORDS.matcher(value).matches()) {
+        if (!FORMAT.matcher(value).matches()) {
             throw new IllegalArgumentException("not a step id: " + value);
         }
     }

@@ -8,50 +8,61 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a step before it runs.
+ * The static description of a step.
  *
- * @param component group that it is shown in: {@code k3s}, {@code kube-vip}; text key {@code component.*}
- * @param node the node that it works on; null when it works on the cluster or the desktop
- * @param edges what must be ready first
- * @param locks held from before the probe to the end of the step
- * @param patience how it waits
+ * @param component the group that it is displayed in, such as {@code k3s} or {@code kube-vip}; its text key is under
+ *     {@code component.*}
+ * @param node the node that it works on; null if it works on the cluster or the workstation
+ * @param edges its dependencies
+ * @param locks the locks held from before the probe until the step ends
+ * @param retryPolicy its polling and retry settings
  */
 public record StepInfo(
-        StepId id, String component, @Nullable String node, List<Edge> edges, Set<Lock> locks, Patience patience) {
+        StepId id,
+        String component,
+        @Nullable String node,
+        List<Edge> edges,
+        Set<StepLock> locks,
+        RetryPolicy retryPolicy) {
 
     public StepInfo {
         edges = List.copyOf(edges);
         locks = Set.copyOf(locks);
     }
 
-    /** The same step with more before it. */
-    public StepInfo after(List<Edge> more) {
+    /** Returns a copy with additional dependencies. */
+    public StepInfo withAdditionalEdges(List<Edge> additional) {
         return new StepInfo(
                 id,
                 component,
                 node,
-                Stream.concat(edges.stream(), more.stream()).toList(),
+                Stream.concat(edges.stream(), additional.stream()).toList(),
                 locks,
-                patience);
+                retryPolicy);
     }
 
-    /** The same step, which took this long before. */
-    StepInfo taking(Duration usually) {
+    /** Returns a copy with a measured duration as the expected one. */
+    StepInfo withExpectedDuration(Duration expectedDuration) {
         return new StepInfo(
                 id,
                 component,
                 node,
                 edges,
                 locks,
-                new Patience(patience.polls(), patience.every(), usually, patience.limit(), patience.attempts()));
+                new RetryPolicy(
+                        retryPolicy.pollTarget(),
+                        retryPolicy.interval(),
+                        expectedDuration,
+                        retryPolicy.timeout(),
+                        retryPolicy.maxAttempts()));
     }
 
-    /** Its share of the progress bar: seconds that it usually takes, at least one. */
+    /** Returns the step's weight in the progress bar: its expected duration in seconds, at least one. */
     public long weight() {
-        return Math.max(1, patience.usually().toSeconds());
+        return Math.max(1, retryPolicy.expectedDuration().toSeconds());
     }
 
-    public Duration usually() {
-        return patience.usually();
+    public Duration expectedDuration() {
+        return retryPolicy.expectedDuration();
     }
 }

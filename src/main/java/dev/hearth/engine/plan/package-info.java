@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/**
- * What is to be done: steps, their edges and locks, as an immutable plan that reports all its faults at once. Tested by
- * tables.
- */
+/** Steps, their dependencies and locks, and the immutable plan that they form. */
 @NullMarked
 package dev.hearth.engine.plan;
 

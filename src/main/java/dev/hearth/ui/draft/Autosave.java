@@ -2,7 +2,7 @@
 package dev.hearth.ui.draft;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -14,147 +14,164 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Saves the draft one second after its last change, away from the window's thread. Never loses a change: what is
- * waiting when the window closes is saved by {@link #flush}. Where it goes is {@link Place}'s matter; what others save
- * there, the draft follows.
+ * Saves the draft in the background one second after its last change. No change is lost: {@link #flush} saves what is
+ * pending when the window closes. {@link DraftLocation} decides where the draft is stored. If another process changes
+ * the stored draft, the open draft is reloaded.
  */
 public final class Autosave {
-    private static final Duration QUIET = Duration.ofSeconds(1);
-    private static final Duration AGAIN = Duration.ofSeconds(5);
-    private static final Field NAME = Field.of("name");
+    private static final Duration DEBOUNCE = Duration.ofSeconds(1);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+    private static final FieldPath NAME_FIELD = FieldPath.of("name");
 
     private final DraftModel model;
     private final Executor ui;
-    private final Delay delay;
-    private final Consumer<Optional<Problem>> heard;
-    private final Place place;
-    private Optional<ClusterDraft> waiting = Optional.empty();
-    private Runnable cancel = () -> {};
+    private final DelayScheduler scheduler;
+    private final Consumer<Optional<Problem>> resultListener;
+    private final DraftLocation location;
+    private Optional<ClusterDraft> pending = Optional.empty();
+    private Runnable cancelScheduled = () -> {};
 
-    /** @param heard hears on the window's thread how each save went: empty when it is saved */
-    public Autosave(ClusterStore store, DraftModel model, Executor ui, Delay delay, Consumer<Optional<Problem>> heard) {
+    /**
+     * Creates the autosave.
+     *
+     * @param resultListener receives the result of each save on the FX thread; empty means success
+     */
+    public Autosave(
+            ClusterStore store,
+            DraftModel model,
+            Executor ui,
+            DelayScheduler scheduler,
+            Consumer<Optional<Problem>> resultListener) {
         this.model = model;
         this.ui = ui;
-        this.delay = delay;
-        this.heard = heard;
-        this.place = new Place(store);
-        model.draftProperty().addListener((all, was, is) -> changed(is));
-        model.storedIn(this::follow);
+        this.scheduler = scheduler;
+        this.resultListener = resultListener;
+        this.location = new DraftLocation(store);
+        model.draftProperty().addListener((observable, oldValue, newValue) -> onDraftChanged(newValue));
+        model.setStoreSync(this::syncWithStore);
     }
 
     /**
-     * Opens another draft in the model; what waits of the one before is saved first, in its own place. On the window's
-     * thread.
+     * Opens another draft in the model, after saving pending changes of the previous draft to its own location. Call on
+     * the FX thread.
      *
-     * @param kept what is kept of it; empty for one that is not kept yet
+     * @param stored the stored version of the draft, or empty if it has not been stored yet
      */
-    public void open(ClusterDraft draft, Optional<ClusterDraft> kept) {
+    public void open(ClusterDraft draft, Optional<ClusterDraft> stored) {
         flush();
-        place.open(draft, kept);
-        model.holdName(Optional.empty());
+        location.open(draft, stored);
+        model.setNameProblem(Optional.empty());
         model.open(draft);
     }
 
     /**
-     * Saves at once what is waiting; blocks while it is written, and while another thread writes.
+     * Saves pending changes immediately. Blocks while this or another thread is writing.
      *
-     * @return why it is not saved; empty when nothing is left to be saved
+     * @return the reason why saving failed, or empty if everything is saved
      */
     public Optional<Problem> flush() {
-        synchronized (place) {
-            return take().flatMap(this::save);
+        synchronized (location) {
+            return takePending().flatMap(this::save);
         }
     }
 
-    /** Whether anything was changed since the last save, or could not be saved. */
-    public synchronized boolean waits() {
-        return waiting.isPresent();
+    /** Returns whether there are changes since the last save, or changes that could not be saved. */
+    public synchronized boolean hasUnsavedChanges() {
+        return pending.isPresent();
     }
 
     /**
-     * What the draft that is open now is kept under once all is saved, whatever it is called and whatever is open by
-     * then; empty while it cannot be kept. What is returned blocks as {@link #flush}. On the window's thread.
+     * Returns a supplier of the name under which the currently open draft is stored once everything is saved, even if
+     * it is renamed or another draft is opened in the meantime. The name is empty while the draft cannot be stored. The
+     * supplier blocks like {@link #flush}. Call this method on the FX thread.
      */
-    Supplier<Optional<String>> keptAs() {
-        int number = place.number();
+    Supplier<Optional<String>> storedNameSupplier() {
+        int draftIndex = location.draftIndex();
         return () -> {
             flush();
-            return place.kept(number);
+            return location.storedName(draftIndex);
         };
     }
 
-    private boolean follow(boolean runs) throws ProblemException {
-        synchronized (place) {
-            Optional<Problem> unsaved = runs && place.claim() ? save(model.get()) : flush();
-            Optional<Problem> changed = unsaved.filter(problem -> problem.code() == ProblemCode.STORE_CHANGED);
-            if (changed.isPresent()) {
-                throw changed.get().asException();
+    private boolean syncWithStore(boolean beforeRun) throws ProblemException {
+        synchronized (location) {
+            Optional<Problem> unsaved = beforeRun && location.markDirtyIfNotStored() ? save(model.get()) : flush();
+            Optional<Problem> conflict = unsaved.filter(problem -> problem.code() == ProblemCode.STORE_CHANGED);
+            if (conflict.isPresent()) {
+                throw conflict.get().asException();
             }
-            Optional<ClusterDraft> news = place.news();
-            Optional<ClusterDraft> before = place.there();
-            news.ifPresent(other -> ui.execute(() -> take(before, other)));
-            return news.isPresent();
+            Optional<ClusterDraft> externalChange = location.findExternalChange();
+            Optional<ClusterDraft> lastStored = location.lastKnownStored();
+            externalChange.ifPresent(external -> ui.execute(() -> applyExternalChange(lastStored, external)));
+            return externalChange.isPresent();
         }
     }
 
-    /** What was typed or opened meanwhile is not lost: saving what was typed tells that both were changed. */
-    private void take(Optional<ClusterDraft> before, ClusterDraft other) {
-        if (place.there().equals(before) && place.shows(model.get())) {
-            place.open(other, Optional.of(other));
-            model.replace(other);
+    /**
+     * Loads an external change unless the user has edited the draft or opened another one in the meantime. Saving such
+     * edits reports the conflict.
+     */
+    private void applyExternalChange(Optional<ClusterDraft> lastStored, ClusterDraft external) {
+        if (location.lastKnownStored().equals(lastStored) && location.isInSync(model.get())) {
+            location.open(external, Optional.of(external));
+            model.reload(external);
         }
     }
 
-    private synchronized void changed(ClusterDraft draft) {
-        waiting = Optional.of(draft);
-        cancel.run();
-        cancel = delay.after(QUIET, this::flush);
+    private synchronized void onDraftChanged(ClusterDraft draft) {
+        pending = Optional.of(draft);
+        cancelScheduled.run();
+        cancelScheduled = scheduler.schedule(DEBOUNCE, this::flush);
     }
 
-    /** A disk may have room again; unless there is something newer to save by then. */
-    private synchronized void again(ClusterDraft draft) {
-        if (waiting.isEmpty()) {
-            waiting = Optional.of(draft);
-            cancel.run();
-            cancel = delay.after(AGAIN, this::flush);
+    /** Retries a failed save, because disk space may become available. Does nothing if a newer draft is pending. */
+    private synchronized void scheduleRetry(ClusterDraft draft) {
+        if (pending.isEmpty()) {
+            pending = Optional.of(draft);
+            cancelScheduled.run();
+            cancelScheduled = scheduler.schedule(RETRY_DELAY, this::flush);
         }
     }
 
-    private synchronized Optional<ClusterDraft> take() {
-        Optional<ClusterDraft> taken = waiting;
-        waiting = Optional.empty();
+    private synchronized Optional<ClusterDraft> takePending() {
+        Optional<ClusterDraft> taken = pending;
+        pending = Optional.empty();
         return taken;
     }
 
     private Optional<Problem> save(ClusterDraft draft) {
         Optional<Problem> failure = Optional.empty();
-        Optional<Problem> name = Optional.empty();
+        Optional<Problem> nameProblem = Optional.empty();
         try {
-            // A field is left later than its draft is saved: a token may still be in the address.
-            name = place.save(draft.withPlatform(
-                            draft.platform().withGit(draft.platform().git().withoutLogin())))
-                    .map(problem -> problem.at(NAME));
+            // The draft is saved before the field loses the focus, so the repository URL may still contain a token.
+            nameProblem = location.save(draft.withPlatform(
+                            draft.platform().withGit(draft.platform().git().withoutCredentials())))
+                    .map(problem -> problem.withField(NAME_FIELD));
         } catch (ProblemException e) {
             failure = Optional.of(e.problem());
-            again(draft);
+            scheduleRetry(draft);
         }
         Optional<Problem> result = failure;
-        Optional<Problem> held = name;
+        Optional<Problem> finalNameProblem = nameProblem;
         ui.execute(() -> {
             if (model.get().name().equals(draft.name())) {
-                model.holdName(held);
+                model.setNameProblem(finalNameProblem);
             }
-            // Nobody who merely hears of it has to try what is tried again anyway.
-            heard.accept(result.map(problem ->
-                    problem.code() == ProblemCode.STORE_UNWRITABLE ? problem.with("code", "draft") : problem));
+            // Use the message variant that does not ask the user to retry, because the save is retried automatically.
+            resultListener.accept(result.map(problem ->
+                    problem.code() == ProblemCode.STORE_UNWRITABLE ? problem.withArg("code", "draft") : problem));
         });
         return result;
     }
 
-    /** Runs something later, on a thread that may block. */
+    /** Runs a task after a delay, on a thread that may block. */
     @FunctionalInterface
-    public interface Delay {
-        /** @return forgets it, when it has not begun */
-        Runnable after(Duration wait, Runnable task);
+    public interface DelayScheduler {
+        /**
+         * Schedules a task.
+         *
+         * @return an action that cancels the task if it has not started
+         */
+        Runnable schedule(Duration delay, Runnable task);
     }
 }

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.draft;
 
-import dev.hearth.domain.cluster.Checked;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.net.Occupancy;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.network.NetworkScanResult;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.engine.run.RunState;
-import dev.hearth.ui.Errand;
-import dev.hearth.ui.Workbench.Prepared;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.Workbench.PreparedPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,30 +29,33 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * The draft as one immutable value that changes as a whole, and what is wrong with it. Pages are lenses on it: going
- * back, opening a plan file and proposing addresses are all the same thing, setting the draft. Used on the window's
- * thread alone.
+ * Holds the draft as one immutable value, together with its validation result. Pages are views of it: going back,
+ * opening a plan file and suggesting IP addresses all just set the draft. Use only on the FX thread.
  */
 public final class DraftModel {
-    private final Function<ClusterDraft, Checked> check;
+    private final Function<ClusterDraft, ValidationResult> validator;
     private final ReadOnlyObjectWrapper<ClusterDraft> draft = new ReadOnlyObjectWrapper<>();
-    private final ReadOnlyObjectWrapper<Checked> checked = new ReadOnlyObjectWrapper<>();
-    private final ObjectProperty<Optional<Prepared>> prepared = new SimpleObjectProperty<>(Optional.empty());
-    private final Map<String, List<Problem>> told = new LinkedHashMap<>();
-    private final ReadOnlyObjectWrapper<List<Problem>> tellings = new ReadOnlyObjectWrapper<>(List.of());
-    private Optional<Problem> held = Optional.empty();
-    private final ObjectProperty<Optional<RunState>> ran = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<Occupancy> seen = new SimpleObjectProperty<>(Occupancy.NONE);
-    private final ObjectProperty<Kept> kept = new SimpleObjectProperty<>(Kept.NOT);
-    private final List<Runnable> opened = new ArrayList<>();
-    private final List<BiConsumer<ClusterDraft, ClusterDraft>> replaced = new ArrayList<>();
-    private Stored stored = runs -> false;
+    private final ReadOnlyObjectWrapper<ValidationResult> validation = new ReadOnlyObjectWrapper<>();
+    private final ObjectProperty<Optional<PreparedPlan>> prepared = new SimpleObjectProperty<>(Optional.empty());
+    private final Map<String, List<Problem>> reportedBySource = new LinkedHashMap<>();
+    private final ReadOnlyObjectWrapper<List<Problem>> reportedProblems = new ReadOnlyObjectWrapper<>(List.of());
+    private Optional<Problem> nameProblem = Optional.empty();
+    private final ObjectProperty<Optional<RunState>> lastRun = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<NetworkScanResult> occupancy = new SimpleObjectProperty<>(NetworkScanResult.NONE);
+    private final ObjectProperty<KeychainState> keychainState = new SimpleObjectProperty<>(KeychainState.DISABLED);
+    private final List<Runnable> openListeners = new ArrayList<>();
+    private final List<BiConsumer<ClusterDraft, ClusterDraft>> reloadListeners = new ArrayList<>();
+    private StoreSync storeSync = beforeRun -> false;
 
-    /** @param check pure and quick, see {@link dev.hearth.ui.Workbench#check} */
-    public DraftModel(Function<ClusterDraft, Checked> check, ClusterDraft first) {
-        this.check = check;
-        checked.set(check.apply(first));
-        draft.set(first);
+    /**
+     * Creates the model.
+     *
+     * @param validator a pure and fast validator, see {@link dev.hearth.ui.Workbench#check}
+     */
+    public DraftModel(Function<ClusterDraft, ValidationResult> validator, ClusterDraft initial) {
+        this.validator = validator;
+        validation.set(validator.apply(initial));
+        draft.set(initial);
     }
 
     public ReadOnlyObjectProperty<ClusterDraft> draftProperty() {
@@ -63,65 +66,67 @@ public final class DraftModel {
         return draft.get();
     }
 
-    /** What is wrong is known before anybody hears of the change. */
+    /** Sets the draft. The validation result is updated before listeners of the draft are notified. */
     public void set(ClusterDraft changed) {
         if (!changed.equals(draft.get())) {
             prepared.set(Optional.empty());
             if (!changed.name().equals(draft.get().name())) {
-                held = Optional.empty();
+                nameProblem = Optional.empty();
             }
-            checked.set(look(changed));
+            validation.set(validate(changed));
             draft.set(changed);
         }
     }
 
-    /** Another draft in the place of this one, not a change of it. */
+    /** Opens a different draft, as opposed to editing the current one. */
     public void open(ClusterDraft other) {
         set(other);
-        seen.set(Occupancy.NONE);
-        opened.forEach(Runnable::run);
+        occupancy.set(NetworkScanResult.NONE);
+        openListeners.forEach(Runnable::run);
     }
 
-    /** @param told hears of another draft, once it is there */
-    public void onOpened(Runnable told) {
-        opened.add(told);
+    /** Adds a listener that is called after a different draft has been opened. */
+    public void onOpened(Runnable listener) {
+        openListeners.add(listener);
     }
 
-    /** What is stored of the draft; a terminal and other windows change it too. */
+    /** Synchronises the draft with its stored version, which the CLI and other windows can also change. */
     @FunctionalInterface
-    public interface Stored {
+    public interface StoreSync {
         /**
-         * @param runs whether something is run by the draft: it is what is stored then, also when it was only opened
-         * @return whether it was changed there, and the draft follows now
+         * Synchronises the draft.
+         *
+         * @param beforeRun whether the draft is about to be run; it is then stored even if it was only opened
+         * @return whether the stored version has changed and the draft is being reloaded
          */
-        boolean follow(boolean runs) throws ProblemException;
+        boolean sync(boolean beforeRun) throws ProblemException;
     }
 
-    void storedIn(Stored place) {
-        stored = place;
-    }
-
-    /**
-     * Saves what is not saved yet, or else brings the draft to what others have stored since. May block; the draft
-     * follows on the window's thread.
-     *
-     * @return whether the draft follows
-     * @throws ProblemException STORE_CHANGED when both were changed
-     */
-    public boolean follow() throws ProblemException {
-        return stored.follow(false);
+    void setStoreSync(StoreSync sync) {
+        storeSync = sync;
     }
 
     /**
-     * Before a plan is run.
+     * Saves pending changes, or else reloads changes that others have stored. May block. The reload happens on the FX
+     * thread.
      *
-     * @throws ProblemException STORE_CHANGED when the plan of the cluster is another one by now: a node that has left
-     *     would join again
+     * @return whether the draft is being reloaded
+     * @throws ProblemException STORE_CHANGED if both the open and the stored draft have changed
      */
-    public void stillHolds(Prepared plan) throws ProblemException {
-        boolean changed = stored.follow(true) || !prepared.get().equals(Optional.of(plan));
-        // A removal changes the plan itself, and may go on after that.
-        if (changed && plan.errand() != Errand.REMOVAL) {
+    public boolean syncWithStore() throws ProblemException {
+        return storeSync.sync(false);
+    }
+
+    /**
+     * Checks that a plan is still current before it is run.
+     *
+     * @throws ProblemException STORE_CHANGED if the cluster's plan has changed; running the old one could make a
+     *     removed node join again
+     */
+    public void requireCurrent(PreparedPlan plan) throws ProblemException {
+        boolean changed = storeSync.sync(true) || !prepared.get().equals(Optional.of(plan));
+        // A removal changes the plan itself and may be resumed afterwards.
+        if (changed && plan.operation() != OperationType.REMOVAL) {
             throw Problem.blocking(
                             ProblemCode.STORE_CHANGED,
                             Map.of("found", plan.spec().name(), "code", "old"))
@@ -129,120 +134,128 @@ public final class DraftModel {
         }
     }
 
-    /**
-     * @param told hears what the nodes and all else were and will be, before the draft follows what others have stored
-     */
-    public void onFollowing(BiConsumer<ClusterDraft, ClusterDraft> told) {
-        replaced.add(told);
+    /** Adds a listener that receives the old and the new draft before an external change is loaded. */
+    public void onExternalChange(BiConsumer<ClusterDraft, ClusterDraft> listener) {
+        reloadListeners.add(listener);
     }
 
-    void replace(ClusterDraft other) {
-        replaced.forEach(told -> told.accept(get(), other));
+    void reload(ClusterDraft other) {
+        reloadListeners.forEach(listener -> listener.accept(get(), other));
         open(other);
     }
 
     /**
-     * Why the draft cannot be kept under its name, or empty when it can; nothing is built under a name that it cannot
-     * have.
+     * Sets the reason why the draft cannot be stored under its name, or empty if it can. Such a problem blocks the
+     * build.
      */
-    public void holdName(Optional<Problem> problem) {
-        if (!problem.equals(held)) {
-            held = problem;
+    public void setNameProblem(Optional<Problem> problem) {
+        if (!problem.equals(nameProblem)) {
+            nameProblem = problem;
             prepared.set(Optional.empty());
-            checked.set(look(draft.get()));
+            validation.set(validate(draft.get()));
         }
     }
 
-    private Checked look(ClusterDraft some) {
-        Checked found = check.apply(some);
-        return held.map(problem -> new Checked(
+    private ValidationResult validate(ClusterDraft candidate) {
+        ValidationResult result = validator.apply(candidate);
+        return nameProblem
+                .map(problem -> new ValidationResult(
                         null,
-                        Stream.concat(found.problems().stream(), Stream.of(problem))
+                        Stream.concat(result.problems().stream(), Stream.of(problem))
                                 .toList()))
-                .orElse(found);
+                .orElse(result);
     }
 
     public void edit(UnaryOperator<ClusterDraft> change) {
         set(change.apply(get()));
     }
 
-    public ReadOnlyObjectProperty<Checked> checkedProperty() {
-        return checked.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<ValidationResult> validationProperty() {
+        return validation.getReadOnlyProperty();
     }
 
-    /** The draft as a specification; empty while a problem blocks. */
+    /** Returns the draft as a specification, or empty while it has a blocking problem. */
     public Optional<ClusterSpec> spec() {
-        return Optional.ofNullable(checked.get().spec());
+        return Optional.ofNullable(validation.get().spec());
     }
 
     /**
-     * The machines with their addresses, for who asks no more of them: also while something is open of what will stand
-     * on the cluster.
+     * Returns a specification for callers that need only the nodes and their IP addresses. It is available even while
+     * the platform settings are incomplete.
      */
-    public Optional<ClusterSpec> machines() {
-        return spec().or(() -> Optional.ofNullable(
-                check.apply(get().withPlatform(get().platform().withScope("control-plane")))
-                        .spec()));
+    public Optional<ClusterSpec> controlPlaneSpec() {
+        return spec().or(() -> Optional.ofNullable(validator
+                .apply(get().withPlatform(get().platform().withScope("control-plane")))
+                .spec()));
     }
 
-    /** What is wrong at fields whose path is of that kind. */
+    /** Returns the validation problems of fields whose path matches. */
     public List<Problem> problems(Predicate<String> path) {
-        return checked.get().problems().stream()
+        return validation.get().problems().stream()
                 .filter(problem ->
                         problem.field() != null && path.test(problem.field().path()))
                 .toList();
     }
 
     /**
-     * What the world says of fields whose texts alone are fine, as that a key file is missing: shown at the field, and
-     * never in the way of the draft.
+     * Reports problems that external checks found in otherwise valid fields, such as a missing key file. They are shown
+     * at the field and never block the draft.
      *
-     * @param source whose word it is; it replaces what the same source said before
+     * @param source identifies the reporter, whose earlier problems are replaced
      */
-    public void tell(String source, List<Problem> problems) {
-        if (!problems.equals(told.getOrDefault(source, List.of()))) {
-            told.put(source, List.copyOf(problems));
-            tellings.set(told.values().stream().flatMap(List::stream).distinct().toList());
+    public void reportProblems(String source, List<Problem> problems) {
+        if (!problems.equals(reportedBySource.getOrDefault(source, List.of()))) {
+            reportedBySource.put(source, List.copyOf(problems));
+            reportedProblems.set(reportedBySource.values().stream()
+                    .flatMap(List::stream)
+                    .distinct()
+                    .toList());
         }
     }
 
-    /** The field was changed: what was said of it was about what stood there before. */
-    void untell(Field field) {
-        told.replaceAll((source, problems) -> problems.stream()
+    /** Clears the reported problems of an edited field, because they refer to its previous value. */
+    void clearReportedProblems(FieldPath field) {
+        reportedBySource.replaceAll((source, problems) -> problems.stream()
                 .filter(problem -> !field.equals(problem.field()))
                 .toList());
-        tellings.set(told.values().stream().flatMap(List::stream).distinct().toList());
+        reportedProblems.set(reportedBySource.values().stream()
+                .flatMap(List::stream)
+                .distinct()
+                .toList());
     }
 
-    public ReadOnlyObjectProperty<List<Problem>> toldProperty() {
-        return tellings.getReadOnlyProperty();
+    public ReadOnlyObjectProperty<List<Problem>> reportedProblemsProperty() {
+        return reportedProblems.getReadOnlyProperty();
     }
 
-    /** Of what was told, that which is about fields of that kind. */
-    public ObservableValue<List<Problem>> told(Predicate<String> path) {
-        return tellings.map(all -> all.stream()
+    /** Returns the reported problems of fields whose path matches. */
+    public ObservableValue<List<Problem>> reportedProblems(Predicate<String> path) {
+        return reportedProblems.map(all -> all.stream()
                 .filter(problem ->
                         problem.field() != null && path.test(problem.field().path()))
                 .toList());
     }
 
-    /** The plan that Review showed and the user agreed to; empty again as soon as the draft changes. */
-    public ObjectProperty<Optional<Prepared>> preparedProperty() {
+    /** Returns the plan that the user approved on the Review page. It is cleared when the draft changes. */
+    public ObjectProperty<Optional<PreparedPlan>> preparedProperty() {
         return prepared;
     }
 
-    /** Who was seen on the LAN, by whoever looked. */
-    public ObjectProperty<Occupancy> seenProperty() {
-        return seen;
+    /** Returns the devices that any scan has found on the LAN. */
+    public ObjectProperty<NetworkScanResult> occupancyProperty() {
+        return occupancy;
     }
 
-    /** Whether its passwords are in the keychain; who ticks it sets it, and {@link Keeping} does it. */
-    public ObjectProperty<Kept> keptProperty() {
-        return kept;
+    /**
+     * Returns whether the cluster's passwords are stored in the keychain. The check box sets it, and
+     * {@link KeychainSync} applies it.
+     */
+    public ObjectProperty<KeychainState> keychainStateProperty() {
+        return keychainState;
     }
 
-    /** What the last run came to; Run sets it and Done tells of it. */
-    public ObjectProperty<Optional<RunState>> ranProperty() {
-        return ran;
+    /** Returns the state of the last run. The Run page sets it, and the summary page shows it. */
+    public ObjectProperty<Optional<RunState>> lastRunProperty() {
+        return lastRun;
     }
 }

@@ -2,7 +2,7 @@
 package dev.hearth.ui.draft;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -16,101 +16,109 @@ import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
 /**
- * A lens on one text of the draft, or on a secret beside it. Its problem is shown once the field was left, or when the
- * user wanted to go on; a problem that is shown follows the text while it is mended. What was told of it by others
- * shows at once.
+ * Binds to one text value of the draft, or to a related secret. Its validation problem is shown once the field has lost
+ * the focus or the user has tried to continue, and is then updated as the user types. Problems reported by external
+ * checks are shown immediately.
  */
 public final class FieldModel {
     private final DraftModel model;
-    private final Supplier<Field> field;
-    private final Function<ClusterDraft, String> get;
+    private final Supplier<FieldPath> field;
+    private final Function<ClusterDraft, String> getter;
     private final StringProperty text = new SimpleStringProperty("");
-    private final BooleanProperty shown = new SimpleBooleanProperty(false);
+    private final BooleanProperty touched = new SimpleBooleanProperty(false);
     private final ReadOnlyObjectWrapper<Optional<Problem>> problem = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private boolean reading;
-    private Runnable left = () -> {};
+    private boolean reloading;
+    private Runnable focusLostListener = () -> {};
 
-    /** @param field where problems of this text are; may change, as with the selected node (then {@link #reread}) */
+    /**
+     * Creates the model.
+     *
+     * @param field the field that problems of this value refer to; it may change, for example with the selected node
+     *     (then call {@link #reload})
+     */
     public FieldModel(
             DraftModel model,
-            Supplier<Field> field,
-            Function<ClusterDraft, String> get,
-            BiFunction<ClusterDraft, String, ClusterDraft> set) {
+            Supplier<FieldPath> field,
+            Function<ClusterDraft, String> getter,
+            BiFunction<ClusterDraft, String, ClusterDraft> setter) {
         this.model = model;
         this.field = field;
-        this.get = get;
-        text.addListener((all, was, is) -> {
-            if (!reading) {
-                model.untell(field.get());
-                model.edit(draft -> set.apply(draft, is));
+        this.getter = getter;
+        text.addListener((observable, oldValue, newValue) -> {
+            if (!reloading) {
+                model.clearReportedProblems(field.get());
+                model.edit(draft -> setter.apply(draft, newValue));
             }
         });
-        model.draftProperty().addListener((all, was, is) -> reread());
-        model.checkedProperty().addListener((all, was, is) -> judge());
-        model.toldProperty().addListener((all, was, is) -> judge());
-        shown.addListener((all, was, is) -> judge());
-        reread();
+        model.draftProperty().addListener((observable, oldValue, newValue) -> reload());
+        model.validationProperty().addListener((observable, oldValue, newValue) -> updateProblem());
+        model.reportedProblemsProperty().addListener((observable, oldValue, newValue) -> updateProblem());
+        touched.addListener((observable, oldValue, newValue) -> updateProblem());
+        reload();
     }
 
     public static FieldModel at(
             DraftModel model,
             String path,
-            Function<ClusterDraft, String> get,
-            BiFunction<ClusterDraft, String, ClusterDraft> set) {
-        Field field = Field.of(path);
-        return new FieldModel(model, () -> field, get, set);
+            Function<ClusterDraft, String> getter,
+            BiFunction<ClusterDraft, String, ClusterDraft> setter) {
+        FieldPath field = FieldPath.of(path);
+        return new FieldModel(model, () -> field, getter, setter);
     }
 
     public StringProperty textProperty() {
         return text;
     }
 
-    public Field field() {
+    public FieldPath field() {
         return field.get();
     }
 
-    /** The first problem of this field, when it is time to show it. */
+    /** Returns the first problem of this field, once it should be shown. */
     public ReadOnlyObjectProperty<Optional<Problem>> problemProperty() {
         return problem.getReadOnlyProperty();
     }
 
-    /** The field was left, or the user wanted to go on: from now on its problem shows. */
-    public void show() {
-        shown.set(true);
-        left.run();
+    /**
+     * Records that the field has lost the focus or the user has tried to continue. Its problem is shown from then on.
+     */
+    public void markTouched() {
+        touched.set(true);
+        focusLostListener.run();
     }
 
-    /** @param look finds out more about the text, or keeps it, whenever the field was left */
-    public void onLeft(Runnable look) {
-        Runnable before = left;
-        left = () -> {
-            before.run();
-            look.run();
+    /** Adds a listener that runs whenever the field loses the focus, for example to check or store the value. */
+    public void onFocusLost(Runnable listener) {
+        Runnable previous = focusLostListener;
+        focusLostListener = () -> {
+            previous.run();
+            listener.run();
         };
     }
 
-    /** As if nobody had been here yet: for another node in the same editor. */
-    public void hide() {
-        shown.set(false);
+    /** Hides the validation problem again, for example when the editor switches to another node. */
+    public void markUntouched() {
+        touched.set(false);
     }
 
-    /** Takes the text from the draft. */
-    public void reread() {
-        reading = true;
+    /** Reloads the text from the draft. */
+    public void reload() {
+        reloading = true;
         try {
-            text.set(get.apply(model.get()));
+            text.set(getter.apply(model.get()));
         } finally {
-            reading = false;
+            reloading = false;
         }
-        judge();
+        updateProblem();
     }
 
-    private void judge() {
+    private void updateProblem() {
         String path = field.get().path();
-        Optional<Problem> own =
-                shown.get() ? model.problems(path::equals).stream().findFirst() : Optional.empty();
-        problem.set(own.or(() -> model.toldProperty().get().stream()
-                .filter(some -> some.field() != null && some.field().path().equals(path))
+        Optional<Problem> validationProblem =
+                touched.get() ? model.problems(path::equals).stream().findFirst() : Optional.empty();
+        problem.set(validationProblem.or(() -> model.reportedProblemsProperty().get().stream()
+                .filter(reported ->
+                        reported.field() != null && reported.field().path().equals(path))
                 .findFirst()));
     }
 }

@@ -6,24 +6,28 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.SecretStore;
 import java.util.Optional;
 
-/** A secret of the cluster as a field: what is typed goes to the store at once and never into the draft. */
+/** A field for a secret of the cluster. The input goes straight to the secret store and never into the draft. */
 public final class SecretField {
     private final DraftModel model;
     private final SecretStore store;
     private final SecretRef ref;
     private final FieldModel field;
     private Optional<Secret> typed = Optional.empty();
-    /** Empty when it is typed once. */
-    private Optional<String> repeated = Optional.empty();
+    /** Empty if the field has no confirmation field. */
+    private Optional<String> confirmation = Optional.empty();
 
-    /** @param path of the field where its problems are */
+    /**
+     * Creates the field.
+     *
+     * @param path the field path that its problems refer to
+     */
     public SecretField(DraftModel model, SecretStore store, SecretRef ref, String path) {
         this.model = model;
         this.store = store;
         this.ref = ref;
         this.field = FieldModel.at(
                 model, path, draft -> typed.map(Secret::revealText).orElse(""), (draft, text) -> {
-                    type(text);
+                    onTyped(text);
                     return draft;
                 });
     }
@@ -33,52 +37,53 @@ public final class SecretField {
     }
 
     /**
-     * The same once more: what was typed is stored when both are alike, so that nothing is locked with what nobody
-     * knows.
+     * Creates a confirmation field. The secret is then stored only while both values match, so that nothing is
+     * encrypted with a mistyped passphrase.
      */
-    public FieldModel repetition(String path) {
-        repeated = Optional.of("");
-        return FieldModel.at(model, path, draft -> repeated.orElse(""), (draft, text) -> {
-            repeated = Optional.of(text);
+    public FieldModel confirmationField(String path) {
+        confirmation = Optional.of("");
+        return FieldModel.at(model, path, draft -> confirmation.orElse(""), (draft, text) -> {
+            confirmation = Optional.of(text);
             typed.ifPresent(this::store);
             return draft;
         });
     }
 
-    /** What stands in the field, stored or not. */
+    /** Returns the current input, whether or not it is stored. */
     public Optional<Secret> typed() {
         return typed;
     }
 
-    /** Whether the repetition says something else. */
-    public boolean differs() {
+    /** Returns whether the confirmation differs from the input. */
+    public boolean hasMismatch() {
         return typed.isPresent()
-                && repeated.filter(again -> !again.equals(typed.get().revealText()))
+                && confirmation
+                        .filter(value -> !value.equals(typed.get().revealText()))
                         .isPresent();
     }
 
-    /** Another cluster is opened: it must not get this one's. */
-    public void forget() {
-        type("");
-        repeated = repeated.map(any -> "");
-        field.hide();
-        field.reread();
+    /** Clears the field when another cluster is opened, which must not receive this cluster's secret. */
+    public void clear() {
+        onTyped("");
+        confirmation = confirmation.map(ignored -> "");
+        field.markUntouched();
+        field.reload();
     }
 
-    /** What others put into the store stays while nothing was typed here. */
-    private void type(String text) {
-        boolean had = typed.isPresent();
+    /** Stores the input. A secret stored by other code is kept as long as nothing has been typed here. */
+    private void onTyped(String text) {
+        boolean hadValue = typed.isPresent();
         typed = text.isEmpty() ? Optional.empty() : Optional.of(Secret.of(text));
         if (typed.isPresent()) {
             store(typed.get());
-        } else if (had) {
-            store.forget(ref);
+        } else if (hadValue) {
+            store.remove(ref);
         }
     }
 
     private void store(Secret secret) {
-        if (differs()) {
-            store.forget(ref);
+        if (hasMismatch()) {
+            store.remove(ref);
         } else {
             store.put(ref, secret);
         }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The one draft that all pages look at, and lenses on its texts. No toolkit: javafx.beans alone. Tested as plain
- * values.
+ * The single draft that all pages share, and the models of its fields. Uses only javafx.beans, not the toolkit, and is
+ * tested as plain values.
  */
 @NullMarked
 package dev.hearth.ui.draft;

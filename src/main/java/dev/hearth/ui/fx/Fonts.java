@@ -8,15 +8,18 @@ import java.util.List;
 import java.util.Objects;
 import javafx.scene.text.Font;
 
-/** The fonts that Hearth brings along, so that it looks the same everywhere. */
+/** The fonts bundled with Hearth, so that it looks the same on every system. */
 public final class Fonts {
-    /** Family of texts; JavaFX knows its other weights as "Inter Medium", "Inter Semi Bold" and "Inter" bold. */
+    /**
+     * The family for normal text. JavaFX exposes its other weights as "Inter Medium", "Inter Semi Bold" and bold
+     * "Inter".
+     */
     public static final String TEXT = "Inter";
 
     public static final String MEDIUM = "Inter Medium";
     public static final String STRONG = "Inter Semi Bold";
 
-    /** Family of addresses, paths and commands. */
+    /** The family for addresses, paths and commands. */
     public static final String MONO = "JetBrains Mono";
 
     private static final List<String> FAMILIES = List.of(TEXT, MEDIUM, STRONG, MONO);
@@ -30,22 +33,23 @@ public final class Fonts {
 
     private Fonts() {}
 
-    /** Families that the toolkit does not have although they were loaded; on the window's thread or before it. */
-    public static List<String> missing() {
+    /** Returns the families that are unavailable even after loading. Call on the FX thread or before it starts. */
+    public static List<String> missingFamilies() {
         load();
-        return FAMILIES.stream().filter(family -> !known(family)).toList();
+        return FAMILIES.stream().filter(family -> !isAvailable(family)).toList();
     }
 
     /**
-     * The list of families is made once and names no font that was loaded afterwards; asked for by name, it is found.
+     * Looks the family up by name. JavaFX builds its list of families once, so the list omits fonts that are loaded
+     * later.
      */
-    private static boolean known(String family) {
+    private static boolean isAvailable(String family) {
         return Font.font(family, 12).getFamily().equals(family);
     }
 
-    /** Makes them known to the toolkit; more than once does no harm. */
+    /** Registers the fonts with JavaFX. Repeated calls have no effect. */
     public static void load() {
-        if (FAMILIES.stream().allMatch(Fonts::known)) {
+        if (FAMILIES.stream().allMatch(Fonts::isAvailable)) {
             return;
         }
         for (String file : FILES) {

@@ -21,7 +21,7 @@ import org.kordamp.ikonli.materialdesign2.MaterialDesignT;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignU;
 import org.kordamp.ikonli.materialdesign2.MaterialDesignW;
 
-/** The pictures that Hearth uses, by what they mean. Each stands beside a word, never alone for a meaning. */
+/** The icons that Hearth uses, named by meaning. An icon accompanies a text and never conveys a meaning on its own. */
 public enum Icon {
     // States.
     OK(MaterialDesignC.CHECK_CIRCLE),
@@ -33,12 +33,12 @@ public enum Icon {
     NOT_CHECKED(MaterialDesignH.HELP_CIRCLE_OUTLINE),
     STALE(MaterialDesignH.HISTORY),
     RUNNING(MaterialDesignP.PROGRESS_CLOCK),
-    LOOKING(MaterialDesignM.MAGNIFY),
+    SEARCH(MaterialDesignM.MAGNIFY),
     VERIFYING(MaterialDesignT.TIMER_SAND),
     SKIPPED(MaterialDesignD.DEBUG_STEP_OVER),
     CANCELLED(MaterialDesignC.CANCEL),
     WOULD_CHANGE(MaterialDesignP.PENCIL),
-    // Things.
+    // Objects.
     HEARTH(MaterialDesignF.FIREPLACE),
     CLUSTER(MaterialDesignK.KUBERNETES),
     NETWORK(MaterialDesignI.IP_NETWORK),
@@ -50,23 +50,23 @@ public enum Icon {
     CERTIFICATE(MaterialDesignC.CERTIFICATE),
     LINK(MaterialDesignO.OPEN_IN_NEW),
     GIT(MaterialDesignS.SOURCE_BRANCH),
-    KIT(MaterialDesignL.LIFEBUOY),
+    RECOVERY_KIT(MaterialDesignL.LIFEBUOY),
     DOWNLOAD(MaterialDesignD.DOWNLOAD),
     SHIELD(MaterialDesignS.SHIELD_CHECK),
     UNTOUCHED(MaterialDesignH.HAND_BACK_RIGHT),
     LIST(MaterialDesignF.FORMAT_LIST_BULLETED),
     FILE(MaterialDesignF.FILE_DOCUMENT_OUTLINE),
-    SPANNER(MaterialDesignW.WRENCH),
+    WRENCH(MaterialDesignW.WRENCH),
     SEALED(MaterialDesignS.SHIELD_KEY),
-    BALANCE(MaterialDesignS.SCALE_BALANCE),
-    ROUTES(MaterialDesignT.TRAFFIC_LIGHT),
+    LOAD_BALANCER(MaterialDesignS.SCALE_BALANCE),
+    INGRESS(MaterialDesignT.TRAFFIC_LIGHT),
     SYNC(MaterialDesignS.SOURCE_BRANCH_SYNC),
-    LEAVING(MaterialDesignS.SERVER_REMOVE),
+    REMOVE_NODE(MaterialDesignS.SERVER_REMOVE),
     PRACTICE(MaterialDesignS.SCHOOL),
     PREFERENCES(MaterialDesignC.COG),
-    // What a button does.
-    UNFOLD(MaterialDesignC.CHEVRON_DOWN),
-    FOLD(MaterialDesignC.CHEVRON_UP),
+    // Actions.
+    EXPAND(MaterialDesignC.CHEVRON_DOWN),
+    COLLAPSE(MaterialDesignC.CHEVRON_UP),
     FIT(MaterialDesignF.FIT_TO_PAGE_OUTLINE),
     ZOOM_IN(MaterialDesignM.MAGNIFY_PLUS_OUTLINE),
     ZOOM_OUT(MaterialDesignM.MAGNIFY_MINUS_OUTLINE),
@@ -84,7 +84,7 @@ public enum Icon {
     RETRY(MaterialDesignR.REFRESH),
     UNDO(MaterialDesignU.UNDO_VARIANT),
     REDO(MaterialDesignR.REDO_VARIANT),
-    PROPOSE(MaterialDesignA.AUTO_FIX),
+    SUGGEST(MaterialDesignA.AUTO_FIX),
     COPY(MaterialDesignC.CONTENT_COPY),
     MORE(MaterialDesignD.DOTS_HORIZONTAL),
     SNAPSHOT(MaterialDesignC.CAMERA),
@@ -93,7 +93,7 @@ public enum Icon {
     DARK(MaterialDesignW.WEATHER_NIGHT),
     LIGHT(MaterialDesignW.WHITE_BALANCE_SUNNY);
 
-    @SuppressWarnings("ImmutableEnumChecker") // every Ikon here is an enum constant
+    @SuppressWarnings("ImmutableEnumChecker") // Every Ikon here is an enum constant.
     private final Ikon ikon;
 
     Icon(Ikon ikon) {
@@ -101,22 +101,23 @@ public enum Icon {
     }
 
     /**
-     * A new picture, sized by the font and coloured by the text around it; more style classes may colour it otherwise.
+     * Creates an icon node that takes its size and colour from the surrounding text. Style classes can override the
+     * colour.
      */
-    public FontIcon picture(String... styleClasses) {
+    public FontIcon create(String... styleClasses) {
         FontIcon icon = new FontIcon(ikon);
         icon.getStyleClass().addAll(styleClasses);
         if (this == BACK || this == NEXT) {
-            // Forth is where the lines go.
+            // Mirror the arrows in right-to-left layouts.
             icon.scaleXProperty()
                     .bind(icon.effectiveNodeOrientationProperty()
-                            .map(way -> way == NodeOrientation.RIGHT_TO_LEFT ? -1 : 1));
+                            .map(orientation -> orientation == NodeOrientation.RIGHT_TO_LEFT ? -1 : 1));
         }
         return icon;
     }
 
-    /** Takes the place of what the picture showed. */
-    public void on(FontIcon picture) {
-        picture.setIconCode(ikon);
+    /** Makes an existing icon node show this icon. */
+    public void applyTo(FontIcon target) {
+        target.setIconCode(ikon);
     }
 }

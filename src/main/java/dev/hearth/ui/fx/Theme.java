@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import javafx.application.Application;
 import javafx.scene.Scene;
 
-/** How Hearth looks: AtlantaFX Primer, and our own colours and classes on top of it. */
+/** The visual theme: AtlantaFX Primer with Hearth's own colours and style classes on top. */
 public enum Theme {
     LIGHT,
     DARK;
@@ -17,19 +17,19 @@ public enum Theme {
     private static final String DARK_CLASS = "hearth-dark";
     private static final String ROOT_CLASS = "hearth";
     /**
-     * All are the scene's: the toolkit forgets those of a part when that leaves the window, and styles it from the
-     * beginning when it is back.
+     * All stylesheets are attached to the scene. JavaFX discards a node's own stylesheets when it leaves the window,
+     * and restyles it from scratch when it returns.
      */
-    private static final List<String> SHEETS = Stream.of("hearth", "graph", "run")
+    private static final List<String> STYLESHEETS = Stream.of("hearth", "graph", "run")
             .map(name -> Objects.requireNonNull(Theme.class.getResource("/dev/hearth/ui/" + name + ".css"))
                     .toExternalForm())
             .toList();
 
     public static Theme ofSystem() {
-        return UiThread.systemIsDark() ? DARK : LIGHT;
+        return UiThread.isSystemDark() ? DARK : LIGHT;
     }
 
-    /** The one that a scene wears. */
+    /** Returns the theme applied to a scene. */
     public static Theme of(Scene scene) {
         return scene.getRoot().getStyleClass().contains(DARK_CLASS) ? DARK : LIGHT;
     }
@@ -38,7 +38,10 @@ public enum Theme {
         return this == LIGHT ? DARK : LIGHT;
     }
 
-    /** Dresses a scene; the base theme is the toolkit's and so the same for all scenes. On the window's thread. */
+    /**
+     * Applies this theme to a scene. The base theme is global and therefore shared by all scenes. Call on the FX
+     * thread.
+     */
     public void applyTo(Scene scene) {
         Fonts.load();
         String base =
@@ -46,15 +49,17 @@ public enum Theme {
         if (!base.equals(Application.getUserAgentStylesheet())) {
             Application.setUserAgentStylesheet(base);
         }
-        SHEETS.stream().filter(sheet -> !scene.getStylesheets().contains(sheet)).forEach(scene.getStylesheets()::add);
+        STYLESHEETS.stream()
+                .filter(sheet -> !scene.getStylesheets().contains(sheet))
+                .forEach(scene.getStylesheets()::add);
         var classes = scene.getRoot().getStyleClass();
-        List<String> wanted = Stream.concat(
+        List<String> newClasses = Stream.concat(
                         classes.stream().filter(name -> !name.equals(ROOT_CLASS) && !name.equals(DARK_CLASS)),
                         this == DARK ? Stream.of(ROOT_CLASS, DARK_CLASS) : Stream.of(ROOT_CLASS))
                 .toList();
-        // In one change, because each styles the whole window anew.
-        if (!wanted.equals(classes)) {
-            classes.setAll(wanted);
+        // Use a single change, because each one restyles the whole window.
+        if (!newClasses.equals(classes)) {
+            classes.setAll(newClasses);
         }
     }
 }

@@ -6,49 +6,49 @@ import javafx.scene.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ticks on the window's thread while it is on. An animation of the toolkit's own would keep its pulse running sixty
- * times a second, however seldom it has something to do. Used on the window's thread alone.
+ * Runs a task periodically on the FX thread. A JavaFX animation would keep the pulse running sixty times a second,
+ * however rarely it has work to do. Use only on the FX thread.
  */
 public final class Ticker {
-    private final Duration every;
+    private final Duration interval;
     private final Runnable tick;
     private @Nullable Thread thread;
-    /** Counts turns: what an earlier one still has on its way is not heard. */
-    private int turns;
+    /** Incremented on each start and stop, so that ticks still queued from an earlier period are ignored. */
+    private int generation;
 
-    public Ticker(Duration every, Runnable tick) {
-        this.every = every;
+    public Ticker(Duration interval, Runnable tick) {
+        this.interval = interval;
         this.tick = tick;
     }
 
-    /** On for as long as the part is in a window. */
-    public static void whileShown(Node part, Duration every, Runnable tick) {
-        Ticker ticker = new Ticker(every, tick);
-        part.sceneProperty().subscribe(scene -> ticker.turn(scene != null));
+    /** Ticks while the node is in a scene. */
+    public static void whileShown(Node node, Duration interval, Runnable tick) {
+        Ticker ticker = new Ticker(interval, tick);
+        node.sceneProperty().subscribe(scene -> ticker.setRunning(scene != null));
     }
 
-    /** Nothing happens when it is so already. */
-    public void turn(boolean on) {
-        if (on && thread == null) {
-            int mine = ++turns;
-            thread = Thread.startVirtualThread(() -> run(mine));
-        } else if (!on && thread != null) {
+    /** Starts or stops the ticker. Does nothing if it is already in that state. */
+    public void setRunning(boolean running) {
+        if (running && thread == null) {
+            int ownGeneration = ++generation;
+            thread = Thread.startVirtualThread(() -> run(ownGeneration));
+        } else if (!running && thread != null) {
             thread.interrupt();
             thread = null;
-            turns++;
+            generation++;
         }
     }
 
-    public boolean on() {
+    public boolean isRunning() {
         return thread != null;
     }
 
-    private void run(int mine) {
+    private void run(int ownGeneration) {
         try {
             while (true) {
-                Thread.sleep(every);
-                UiThread.later(() -> {
-                    if (turns == mine) {
+                Thread.sleep(interval);
+                UiThread.runLater(() -> {
+                    if (generation == ownGeneration) {
                         tick.run();
                     }
                 });

@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 import javafx.application.ColorScheme;
 import javafx.application.Platform;
 
-/** The one class that knows {@link Platform}: whoever jumps threads does it here. */
+/** The only class that uses {@link Platform}. All switches to the FX thread go through it. */
 public final class UiThread {
     private UiThread() {}
 
-    /** Runs at once on the window's thread, else as soon as that thread comes to it. */
+    /** Returns an executor that runs tasks immediately on the FX thread, and queues them from any other thread. */
     public static Executor executor() {
         return task -> {
             if (Platform.isFxApplicationThread()) {
@@ -21,25 +21,25 @@ public final class UiThread {
         };
     }
 
-    /** Runs after all that the window's thread already has before it. */
-    public static void later(Runnable task) {
+    /** Runs a task after all tasks already queued for the FX thread. */
+    public static void runLater(Runnable task) {
         Platform.runLater(task);
     }
 
-    /** Ends the toolkit; windows close. */
+    /** Shuts down the toolkit and closes all windows. */
     public static void exit() {
         Platform.exit();
     }
 
-    /** Whether the desktop is set to dark. */
-    public static boolean systemIsDark() {
+    /** Returns whether the operating system uses a dark colour scheme. */
+    public static boolean isSystemDark() {
         return Platform.getPreferences().getColorScheme() == ColorScheme.DARK;
     }
 
-    /** Tells of the desktop being switched between light and dark, for as long as the toolkit runs. */
-    public static void whenSystemDarkChanges(Consumer<Boolean> listener) {
+    /** Adds a listener for changes of the system colour scheme. It stays registered for the lifetime of the toolkit. */
+    public static void onSystemDarkChanged(Consumer<Boolean> listener) {
         Platform.getPreferences()
                 .colorSchemeProperty()
-                .addListener((all, was, is) -> listener.accept(is == ColorScheme.DARK));
+                .addListener((observable, oldValue, newValue) -> listener.accept(newValue == ColorScheme.DARK));
     }
 }

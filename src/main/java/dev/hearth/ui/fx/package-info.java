@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The door to the toolkit: its thread, the theme, fonts and icons. Tested on the headless toolkit. */
+/** Basic access to JavaFX: its thread, the theme, fonts and icons. Tested on the headless toolkit. */
 @NullMarked
 package dev.hearth.ui.fx;
 

@@ -3,54 +3,57 @@ package dev.hearth.ui.graph;
 
 import java.util.List;
 
-/** Finds a place for each box and a way for each link; the same answer for the same question. */
+/** Computes the position of each box and the path of each link. The result is deterministic. */
 public interface GraphLayout {
-    Placed place(Sketch sketch);
+    Result layOut(Input input);
 
     /**
-     * What is to be placed, in pixels.
+     * The graph to lay out, with sizes in pixels.
      *
-     * @param lanes how many, from top to bottom
-     * @param links from lower to higher boxes
+     * @param lanes the number of lanes, which run from top to bottom
+     * @param links links from lower to higher box indexes
      */
-    record Sketch(int lanes, List<Box> boxes, List<Line> links) {
-        public Sketch {
+    record Input(int lanes, List<Box> boxes, List<Line> links) {
+        public Input {
             boxes = List.copyOf(boxes);
             links = List.copyOf(links);
         }
     }
 
-    /** At least, in pixels. */
+    /** A minimum size in pixels. */
     record Size(double width, double height) {}
 
-    /** @param lane from 0 */
+    /**
+     * A box to place.
+     *
+     * @param lane the zero-based lane index
+     */
     record Box(int lane, Size size) {}
 
-    /** What a line says. */
-    enum Kind {
+    /** The meaning of a line. */
+    enum LineKind {
         HARD,
-        GUIDANCE,
-        /** Guidance from one lane to a lower one: such boxes may stand under one another. */
-        TURN
+        RECOMMENDED,
+        /** A recommended order from one lane to a lower one. Such boxes may be stacked in one column. */
+        SEQUENTIAL
     }
 
-    /** Lines of one source and one kind may share their way. */
-    record Line(int from, int to, Kind kind) {}
+    /** A link between two boxes. Lines with the same source and kind may share a path. */
+    record Line(int from, int to, LineKind kind) {}
 
     /**
-     * The answer.
+     * The computed layout.
      *
-     * @param boxes in the order of the sketch
-     * @param lanes bands from the left edge to the right; one more than in the sketch when the first lane goes on below
-     *     the others
-     * @param ways for each link its corners, from the right side of a box to the left side of another, or from one down
-     *     to another
+     * @param boxes the box areas, in input order
+     * @param lanes full-width bands; one more than in the input if the first lane wraps below the others
+     * @param paths the corners of each link, from the right side of one box to the left side of another, or from one
+     *     box straight down to another
      */
-    record Placed(List<Area> boxes, List<Area> lanes, List<List<Point>> ways, double width, double height) {
-        public Placed {
+    record Result(List<Area> boxes, List<Area> lanes, List<List<Point>> paths, double width, double height) {
+        public Result {
             boxes = List.copyOf(boxes);
             lanes = List.copyOf(lanes);
-            ways = ways.stream().map(List::copyOf).toList();
+            paths = paths.stream().map(List::copyOf).toList();
         }
     }
 
@@ -65,6 +68,6 @@ public interface GraphLayout {
         }
     }
 
-    /** A corner. */
+    /** A corner of a path. */
     record Point(double x, double y) {}
 }

@@ -9,61 +9,68 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What the graph and the list show of a plan: lanes, groups, and the links that say something new; immutable. */
+/** An immutable view of a plan for the graph and the step list: lanes, groups and non-redundant links. */
 public final class GraphModel {
-    /** The lane of steps that work on the cluster or the desktop; always the first. */
-    public static final String CLUSTER = "cluster";
+    /** The lane of steps that work on the cluster or the workstation. It is always the first lane. */
+    public static final String CLUSTER_LANE = "cluster";
 
     private final List<String> lanes;
-    private final List<Group> groups;
-    private final List<Link> links;
+    private final List<StepGroup> groups;
+    private final List<GroupLink> links;
     private final int[] groupOf;
 
-    private GraphModel(List<String> lanes, List<Group> groups, List<Link> links, int steps) {
+    private GraphModel(List<String> lanes, List<StepGroup> groups, List<GroupLink> links, int steps) {
         this.lanes = List.copyOf(lanes);
         this.groups = List.copyOf(groups);
         this.links = List.copyOf(links);
         this.groupOf = new int[steps];
-        for (Group group : groups) {
+        for (StepGroup group : groups) {
             group.steps().forEach(step -> groupOf[step] = group.index());
         }
     }
 
     public static GraphModel of(Plan plan) {
         Set<String> lanes = new LinkedHashSet<>();
-        lanes.add(CLUSTER);
+        lanes.add(CLUSTER_LANE);
         for (int i = 0; i < plan.size(); i++) {
             lanes.add(lane(plan.info(i)));
         }
-        Grouping grouping = Grouping.of(plan);
-        boolean guidanceHolds = plan.steps().stream()
+        StepGrouper grouping = StepGrouper.of(plan);
+        boolean recommendedEnforced = plan.steps().stream()
                 .flatMap(step -> step.info().edges().stream())
-                .allMatch(plan::holds);
+                .allMatch(plan::isEnforced);
         return new GraphModel(
-                List.copyOf(lanes), grouping.groups(), Reduction.of(grouping.links(), guidanceHolds), plan.size());
+                List.copyOf(lanes),
+                grouping.groups(),
+                TransitiveReduction.of(grouping.links(), recommendedEnforced),
+                plan.size());
     }
 
     static String lane(StepInfo info) {
-        return Optional.ofNullable(info.node()).orElse(CLUSTER);
+        return Optional.ofNullable(info.node()).orElse(CLUSTER_LANE);
     }
 
-    /** The cluster's, then nodes in the plan's order. */
+    /** Returns the cluster lane, followed by the nodes in plan order. */
     public List<String> lanes() {
         return lanes;
     }
 
-    public List<Group> groups() {
+    public List<StepGroup> groups() {
         return groups;
     }
 
-    /** By target, then source, without those that follow from others. */
-    public List<Link> links() {
+    /** Returns the links sorted by target and then by source, without those implied by others. */
+    public List<GroupLink> links() {
         return links;
     }
 
-    /** @param sizes of the boxes, in the order of the groups */
-    GraphLayout.Sketch sketch(List<GraphLayout.Size> sizes) {
-        return new GraphLayout.Sketch(
+    /**
+     * Returns the input for the layout.
+     *
+     * @param sizes the box sizes, in group order
+     */
+    GraphLayout.Input layoutInput(List<GraphLayout.Size> sizes) {
+        return new GraphLayout.Input(
                 lanes.size(),
                 groups.stream()
                         .map(group -> new GraphLayout.Box(lanes.indexOf(group.lane()), sizes.get(group.index())))
@@ -73,40 +80,42 @@ public final class GraphModel {
                         .toList());
     }
 
-    /** One machine after another does the same: they take turns. */
-    private GraphLayout.Kind kind(Link link) {
-        Group from = groups.get(link.from());
-        Group to = groups.get(link.to());
-        boolean turn = !link.hard()
+    /** Classifies a link. It is sequential if nodes do the same work one after another. */
+    private GraphLayout.LineKind kind(GroupLink link) {
+        StepGroup from = groups.get(link.from());
+        StepGroup to = groups.get(link.to());
+        boolean sequential = !link.isHard()
                 && from.component().equals(to.component())
                 && lanes.indexOf(from.lane()) > 0
                 && lanes.indexOf(to.lane()) > lanes.indexOf(from.lane());
-        return turn ? GraphLayout.Kind.TURN : link.hard() ? GraphLayout.Kind.HARD : GraphLayout.Kind.GUIDANCE;
+        return sequential
+                ? GraphLayout.LineKind.SEQUENTIAL
+                : link.isHard() ? GraphLayout.LineKind.HARD : GraphLayout.LineKind.RECOMMENDED;
     }
 
-    public Group groupOf(int ordinal) {
+    public StepGroup groupOf(int ordinal) {
         return groups.get(groupOf[ordinal]);
     }
 
-    /** Indexes of all groups that this one waits for, near and far. */
+    /** Returns the indexes of all groups that this one depends on, directly or transitively. */
     public BitSet upstream(int group) {
-        BitSet seen = new BitSet();
-        for (Link link : links.reversed()) {
-            if (link.to() == group || seen.get(link.to())) {
-                seen.set(link.from());
+        BitSet reached = new BitSet();
+        for (GroupLink link : links.reversed()) {
+            if (link.to() == group || reached.get(link.to())) {
+                reached.set(link.from());
             }
         }
-        return seen;
+        return reached;
     }
 
-    /** Indexes of all groups that wait for this one, near and far. */
+    /** Returns the indexes of all groups that depend on this one, directly or transitively. */
     public BitSet downstream(int group) {
-        BitSet seen = new BitSet();
-        for (Link link : links) {
-            if (link.from() == group || seen.get(link.from())) {
-                seen.set(link.to());
+        BitSet reached = new BitSet();
+        for (GroupLink link : links) {
+            if (link.from() == group || reached.get(link.from())) {
+                reached.set(link.to());
             }
         }
-        return seen;
+        return reached;
     }
 }

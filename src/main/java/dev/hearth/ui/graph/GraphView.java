@@ -2,13 +2,13 @@
 package dev.hearth.ui.graph;
 
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.run.StepStatus;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.fx.Hint;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.graph.GraphLayout.Area;
-import dev.hearth.ui.graph.GraphLayout.Placed;
+import dev.hearth.ui.graph.GraphLayout.Result;
 import dev.hearth.ui.graph.GraphLayout.Size;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,150 +32,159 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 
 /**
- * The picture of a plan. It is laid out once, and again when the user folds or unfolds a group; what happens in a run
- * changes pseudo-classes and words alone.
+ * Shows a plan as a graph. The layout is computed once, and again when the user expands or collapses a group. A run
+ * changes only pseudo-classes and texts.
  *
- * <p>Keys: arrows go to the nearest group, Space and Enter fold and unfold, plus and minus zoom, 0 shows all.
+ * <p>Arrow keys move to the nearest group, Space and Enter expand or collapse it, plus and minus zoom, and 0 fits the
+ * whole graph.
  */
 public final class GraphView extends StackPane {
-    /** Width of the column of tools, in pixels. */
-    private static final double TOOLS = 40;
+    /** In pixels. */
+    private static final double TOOLBAR_WIDTH = 40;
 
     private static final PseudoClass DIM = PseudoClass.getPseudoClass("dim");
 
     private final GraphModel model;
     private final Plan plan;
-    private final PlanWords words;
+    private final PlanLabels labels;
     private final GraphLayout layout;
-    private final Pane sheet = new Pane();
-    /** For the lines, under the boxes. */
-    private final Pane under = new Pane();
+    private final Pane content = new Pane();
+    /** Holds the lines, below the boxes. */
+    private final Pane linkLayer = new Pane();
 
-    private final Viewport viewport = new Viewport(sheet);
-    private final Motion motion = new Motion(this::tick);
+    private final GraphViewport viewport = new GraphViewport(content);
+    private final GraphAnimation animation = new GraphAnimation(this::tick);
     private final StepStatus[] statuses;
-    private final String[] causes;
-    private final BitSet unfolded = new BitSet();
-    private final List<GroupBox> boxes = new ArrayList<>();
+    private final String[] stallCauses;
+    private final BitSet expanded = new BitSet();
+    private final List<StepGroupBox> boxes = new ArrayList<>();
     private IntFunction<String> evidence = step -> "";
     private final List<LinkLine> lines = new ArrayList<>();
-    private Placed placed;
+    private Result layoutResult;
     private int selected = -1;
-    private IntConsumer onPick = ordinal -> {};
+    private IntConsumer selectionListener = ordinal -> {};
 
-    public GraphView(GraphModel model, Plan plan, PlanWords words, GraphLayout layout) {
+    public GraphView(GraphModel model, Plan plan, PlanLabels labels, GraphLayout layout) {
         this.model = model;
         this.plan = plan;
-        this.words = words;
+        this.labels = labels;
         this.layout = layout;
         this.statuses = new StepStatus[plan.size()];
         java.util.Arrays.fill(statuses, StepStatus.WAITING);
-        this.causes = new String[plan.size()];
-        java.util.Arrays.fill(causes, "");
+        this.stallCauses = new String[plan.size()];
+        java.util.Arrays.fill(stallCauses, "");
         setId("graph");
         getStyleClass().add("graph");
-        // Time goes to the right in every language.
+        // Time runs from left to right in every language.
         setNodeOrientation(NodeOrientation.LEFT_TO_RIGHT);
         setAccessibleRole(AccessibleRole.PARENT);
-        setAccessibleText(words.texts().get("graph.name"));
+        setAccessibleText(labels.texts().get("graph.name"));
         setMinSize(120, 80);
-        under.setPickOnBounds(false);
-        getChildren().addAll(viewport, tools());
-        addEventHandler(KeyEvent.KEY_PRESSED, this::key);
-        placed = build();
-        List<Node> parts = List.copyOf(sheet.getChildren());
-        sheet.getChildren().clear();
-        UiThread.later(() -> appear(parts));
-        // Out of sight nothing moves either.
+        linkLayer.setPickOnBounds(false);
+        getChildren().addAll(viewport, createToolbar());
+        addEventHandler(KeyEvent.KEY_PRESSED, this::onKeyPressed);
+        layoutResult = build();
+        List<Node> children = List.copyOf(content.getChildren());
+        content.getChildren().clear();
+        UiThread.runLater(() -> attachIncrementally(children));
+        // Animations are also off while the graph is not in a scene.
         sceneProperty()
                 .flatMap(scene -> scene.getPreferences().reducedMotionProperty())
                 .orElse(true)
-                .subscribe(less -> setMotion(!less));
+                .subscribe(reducedMotion -> setAnimationsEnabled(!reducedMotion));
     }
 
-    /** Hears the ordinal of the step that the user chose here; {@link #select} is not heard. */
-    public void setOnPick(IntConsumer listener) {
-        onPick = listener;
-    }
-
-    /** @param of says by its ordinal why a step is ready; empty while it is not */
-    public void setEvidence(IntFunction<String> of) {
-        evidence = of;
-    }
-
-    /** Whether things at work move; off for pictures and for whoever wants calm. */
-    public void setMotion(boolean on) {
-        motion.allow(on);
-        motion.set(anyAtWork());
-    }
-
-    /** Whether something moves now. */
-    public boolean moves() {
-        return motion.runs();
-    }
-
-    /** @param cause title of what seems to hinder the step's wait; empty when nothing does */
-    public void show(int ordinal, StepStatus status, String cause) {
-        if (statuses[ordinal] == status && causes[ordinal].equals(cause)) {
-            return;
-        }
-        statuses[ordinal] = status;
-        causes[ordinal] = cause;
-        int group = model.groupOf(ordinal).index();
-        boxes.get(group).show(ordinal, status, cause);
-        lines.stream()
-                .filter(line -> line.link().from() == group || line.link().to() == group)
-                .forEach(this::showLine);
-        motion.set(anyAtWork());
+    /** Sets the listener for the ordinal of the step that the user selects. {@link #select} does not notify it. */
+    public void setOnSelected(IntConsumer listener) {
+        selectionListener = listener;
     }
 
     /**
-     * Marks what the user chose, and moves the picture there.
+     * Sets the source of evidence.
      *
-     * @param ordinal -1 for none
+     * @param provider returns by ordinal why a step is complete, or an empty string while it is not
+     */
+    public void setEvidence(IntFunction<String> provider) {
+        evidence = provider;
+    }
+
+    /**
+     * Enables or disables the animation of running steps. It is disabled for screenshots and for users who prefer
+     * reduced motion.
+     */
+    public void setAnimationsEnabled(boolean enabled) {
+        animation.setEnabled(enabled);
+        animation.setActive(isAnyStepRunning());
+    }
+
+    /** Returns whether an animation is running. */
+    public boolean isAnimating() {
+        return animation.isRunning();
+    }
+
+    /**
+     * Updates the state of a step.
+     *
+     * @param stallCause the title of the problem that appears to stall the step, or empty
+     */
+    public void updateStep(int ordinal, StepStatus status, String stallCause) {
+        if (statuses[ordinal] == status && stallCauses[ordinal].equals(stallCause)) {
+            return;
+        }
+        statuses[ordinal] = status;
+        stallCauses[ordinal] = stallCause;
+        int group = model.groupOf(ordinal).index();
+        boxes.get(group).updateStep(ordinal, status, stallCause);
+        lines.stream()
+                .filter(line -> line.link().from() == group || line.link().to() == group)
+                .forEach(this::updateLine);
+        animation.setActive(isAnyStepRunning());
+    }
+
+    /**
+     * Selects a step and scrolls to it.
+     *
+     * @param ordinal the step, or -1 for none
      */
     public void select(int ordinal) {
-        mark(ordinal);
+        markSelected(ordinal);
         if (ordinal >= 0) {
             reveal(model.groupOf(ordinal).index());
         }
     }
 
-    /**
-     * As {@link #select}, for what nobody chose: whoever has moved or zoomed the picture goes on looking at what is
-     * there.
-     */
-    public void follow(int ordinal) {
-        if (viewport.free()) {
-            mark(ordinal);
+    /** Like {@link #select}, but for automatic selections. It does not scroll if the user has panned or zoomed. */
+    public void autoSelect(int ordinal) {
+        if (viewport.isManual()) {
+            markSelected(ordinal);
         } else {
             select(ordinal);
         }
     }
 
-    private void mark(int ordinal) {
+    private void markSelected(int ordinal) {
         boolean focused = boxes.stream().anyMatch(Node::isFocused);
         selected = ordinal;
         boxes.forEach(box -> box.select(ordinal));
         boxes.forEach(box -> box.setFocusTraversable(isCurrent(box)));
-        light(-1);
+        highlight(-1);
         if (focused) {
-            boxes.get(current()).requestFocus();
+            boxes.get(currentGroup()).requestFocus();
         }
     }
 
-    /** Where it is placed: a box that is new has no size of its own yet. */
+    /** Scrolls to a group's position in the layout, because a newly created box has no size yet. */
     private void reveal(int group) {
-        Area area = placed.boxes().get(group);
+        Area area = layoutResult.boxes().get(group);
         viewport.reveal(new BoundingBox(area.x(), area.y(), area.width(), area.height()));
     }
 
-    /** Folds an unfolded group and the other way round; the only thing that moves boxes. */
-    public void fold(int group) {
+    /** Expands or collapses a group. This is the only operation that moves boxes. */
+    public void toggleExpanded(int group) {
         int focused = boxes.stream().map(Node::isFocused).toList().indexOf(true);
-        unfolded.flip(group);
-        placed = build();
-        link();
+        expanded.flip(group);
+        layoutResult = build();
+        buildLinks();
         viewport.refit();
         reveal(group);
         if (focused >= 0) {
@@ -183,118 +192,122 @@ public final class GraphView extends StackPane {
         }
     }
 
-    private Placed build() {
-        sheet.getChildren().clear();
+    private Result build() {
+        content.getChildren().clear();
         boxes.clear();
-        for (Group group : model.groups()) {
-            GroupBox box = new GroupBox(group, plan, words, unfolded.get(group.index()));
-            group.steps().forEach(step -> box.show(step, statuses[step], causes[step]));
-            box.onPick(ordinal -> pick(ordinal, box), () -> fold(group.index()));
-            box.hoverProperty().addListener((property, was, is) -> light(is ? group.index() : -1));
+        for (StepGroup group : model.groups()) {
+            StepGroupBox box = new StepGroupBox(group, plan, labels, expanded.get(group.index()));
+            group.steps().forEach(step -> box.updateStep(step, statuses[step], stallCauses[step]));
+            box.setHandlers(ordinal -> selectByUser(ordinal, box), () -> toggleExpanded(group.index()));
+            box.hoverProperty().addListener((property, oldValue, hovering) -> highlight(hovering ? group.index() : -1));
             boxes.add(box);
         }
-        Placed now = layout.place(model.sketch(
-                boxes.stream().map(box -> new Size(box.wide(), box.high())).toList()));
-        now.lanes().forEach(this::addLane);
-        sheet.getChildren().add(under);
-        for (int lane = 0; lane < now.lanes().size(); lane++) {
-            addName(
-                    now.lanes().get(lane),
+        Result result = layout.layOut(model.layoutInput(boxes.stream()
+                .map(box -> new Size(box.layoutWidth(), box.layoutHeight()))
+                .toList()));
+        result.lanes().forEach(this::addLane);
+        content.getChildren().add(linkLayer);
+        for (int lane = 0; lane < result.lanes().size(); lane++) {
+            addLaneLabel(
+                    result.lanes().get(lane),
                     lane < model.lanes().size()
-                            ? words.lane(model.lanes().get(lane))
-                            : words.texts().get("graph.lane.then"));
+                            ? labels.lane(model.lanes().get(lane))
+                            : labels.texts().get("graph.lane.then"));
         }
-        for (GroupBox box : boxes) {
-            Area area = now.boxes().get(box.group().index());
-            put(box, area);
-            sheet.getChildren().add(box);
+        for (StepGroupBox box : boxes) {
+            Area area = result.boxes().get(box.group().index());
+            setArea(box, area);
+            content.getChildren().add(box);
         }
-        sheet.setPrefSize(now.width(), now.height());
+        content.setPrefSize(result.width(), result.height());
         boxes.forEach(box -> box.select(selected));
         boxes.forEach(box -> box.setFocusTraversable(isCurrent(box)));
-        return now;
+        return result;
     }
 
     /**
-     * Boxes come in one event and lines in the next: with all of it in one frame, the window would not answer for too
+     * Adds the boxes in one event and the lines in the next. Adding everything in one frame would block the UI for too
      * long.
      */
-    private void appear(List<Node> parts) {
-        if (sheet.getChildren().isEmpty()) {
-            sheet.getChildren().addAll(parts);
-            style(sheet);
-            UiThread.later(() -> {
-                link();
-                style(under);
+    private void attachIncrementally(List<Node> children) {
+        if (content.getChildren().isEmpty()) {
+            content.getChildren().addAll(children);
+            applyCssIfShowing(content);
+            UiThread.runLater(() -> {
+                buildLinks();
+                applyCssIfShowing(linkLayer);
             });
         }
     }
 
     /**
-     * Ahead of its first frame. A window that was closed meanwhile draws none, and has forgotten the theme's colours.
+     * Styles a node before its first frame. A window that has been closed in the meantime draws no frames and no longer
+     * has the theme's colours.
      */
-    private static void style(Node part) {
-        if (part.getScene() != null
-                && part.getScene().getWindow() != null
-                && part.getScene().getWindow().isShowing()) {
-            part.applyCss();
+    private static void applyCssIfShowing(Node node) {
+        if (node.getScene() != null
+                && node.getScene().getWindow() != null
+                && node.getScene().getWindow().isShowing()) {
+            node.applyCss();
         }
     }
 
-    private void link() {
+    private void buildLinks() {
         lines.clear();
         for (int i = 0; i < model.links().size(); i++) {
             LinkLine line = new LinkLine(
                     model.links().get(i),
-                    placed.ways().get(i),
-                    words,
+                    layoutResult.paths().get(i),
+                    labels,
                     evidence(model.links().get(i)));
             lines.add(line);
-            showLine(line);
+            updateLine(line);
         }
-        under.getChildren().setAll(lines);
-        light(-1);
+        linkLayer.getChildren().setAll(lines);
+        highlight(-1);
     }
 
     private void addLane(Area area) {
         Region band = new Region();
         band.getStyleClass().add("graph-lane");
-        put(band, area);
-        sheet.getChildren().add(band);
+        setArea(band, area);
+        content.getChildren().add(band);
     }
 
-    /** Over the lines, which would strike it through, and under the boxes and their rings. */
-    private void addName(Area area, String name) {
+    /** Adds the label above the lines, which would strike through it, and below the boxes and their focus rings. */
+    private void addLaneLabel(Area area, String name) {
         Label label = new Label(name);
         label.setMouseTransparent(true);
         label.getStyleClass().add("graph-lane-name");
-        // A lane's name stays in sight wherever the picture is moved to.
+        // Keep the lane label visible when the graph is panned.
         label.layoutXProperty().bind(viewport.leftProperty().add(area.x() + 6));
         label.setLayoutY(area.y());
-        sheet.getChildren().add(label);
+        content.getChildren().add(label);
     }
 
-    private static void put(Region region, Area area) {
+    private static void setArea(Region region, Area area) {
         region.setMinSize(area.width(), area.height());
         region.setPrefSize(area.width(), area.height());
         region.setMaxSize(area.width(), area.height());
         region.relocate(area.x(), area.y());
     }
 
-    /** The one that Tab comes to: the selected step's, else the first. */
-    private boolean isCurrent(GroupBox box) {
+    /** Returns whether the box is the tab stop: the box of the selected step, or else the first. */
+    private boolean isCurrent(StepGroupBox box) {
         return box.group().index()
                 == (selected < 0 ? 0 : model.groupOf(selected).index());
     }
 
-    private void pick(int ordinal, GroupBox box) {
+    private void selectByUser(int ordinal, StepGroupBox box) {
         select(ordinal);
         box.requestFocus();
-        onPick.accept(ordinal);
+        selectionListener.accept(ordinal);
     }
 
-    /** Of the last step that has some: the others led to it. */
-    private Supplier<String> evidence(Link link) {
+    /**
+     * Returns the evidence of the source group's last step that has any, since the earlier steps only lead up to it.
+     */
+    private Supplier<String> evidence(GroupLink link) {
         return () -> model.groups().get(link.from()).steps().reversed().stream()
                 .map(evidence::apply)
                 .filter(text -> !text.isBlank())
@@ -302,15 +315,15 @@ public final class GraphView extends StackPane {
                 .orElse("");
     }
 
-    private void showLine(LinkLine line) {
-        line.show(
+    private void updateLine(LinkLine line) {
+        line.updateStatus(
                 boxes.get(line.link().from()).state().status(),
                 boxes.get(line.link().to()).state().status());
     }
 
-    private boolean anyAtWork() {
+    private boolean isAnyStepRunning() {
         for (StepStatus status : statuses) {
-            if (status.running()) {
+            if (status.isRunning()) {
                 return true;
             }
         }
@@ -318,45 +331,46 @@ public final class GraphView extends StackPane {
     }
 
     /**
-     * Lights the lines of the selected group; hovering lights all that a group waits for and that waits for it, and
+     * Highlights the lines of the selected group. Hovering highlights all dependencies and dependants of a group and
      * dims the rest.
      */
-    private void light(int hovered) {
+    private void highlight(int hovered) {
         int group =
                 hovered >= 0 ? hovered : selected >= 0 ? model.groupOf(selected).index() : -1;
-        boolean dims = hovered >= 0;
-        BitSet up = dims ? model.upstream(group) : new BitSet();
-        BitSet down = dims ? model.downstream(group) : new BitSet();
-        for (GroupBox box : boxes) {
+        boolean dimOthers = hovered >= 0;
+        BitSet upstream = dimOthers ? model.upstream(group) : new BitSet();
+        BitSet downstream = dimOthers ? model.downstream(group) : new BitSet();
+        for (StepGroupBox box : boxes) {
             int index = box.group().index();
-            box.pseudoClassStateChanged(DIM, dims && index != group && !up.get(index) && !down.get(index));
+            box.pseudoClassStateChanged(
+                    DIM, dimOthers && index != group && !upstream.get(index) && !downstream.get(index));
         }
         for (LinkLine line : lines) {
-            Link link = line.link();
-            boolean lit = link.from() == group
+            GroupLink link = line.link();
+            boolean highlighted = link.from() == group
                     || link.to() == group
-                    || (up.get(link.from()) && up.get(link.to()))
-                    || (down.get(link.from()) && down.get(link.to()));
-            line.light(lit, dims && !lit);
+                    || (upstream.get(link.from()) && upstream.get(link.to()))
+                    || (downstream.get(link.from()) && downstream.get(link.to()));
+            line.setHighlight(highlighted, dimOthers && !highlighted);
         }
     }
 
     private void tick(int ticks) {
-        for (GroupBox box : boxes) {
-            box.turn(ticks * 30.0 % 360);
+        for (StepGroupBox box : boxes) {
+            box.setSpinnerAngle(ticks * 30.0 % 360);
         }
     }
 
-    private void key(KeyEvent event) {
+    private void onKeyPressed(KeyEvent event) {
         switch (event.getCode()) {
-            case LEFT -> walk(Walk.Way.LEFT);
-            case RIGHT -> walk(Walk.Way.RIGHT);
-            case UP -> walk(Walk.Way.UP);
-            case DOWN -> walk(Walk.Way.DOWN);
-            case SPACE, ENTER -> fold(current());
+            case LEFT -> navigate(GraphNavigation.Direction.LEFT);
+            case RIGHT -> navigate(GraphNavigation.Direction.RIGHT);
+            case UP -> navigate(GraphNavigation.Direction.UP);
+            case DOWN -> navigate(GraphNavigation.Direction.DOWN);
+            case SPACE, ENTER -> toggleExpanded(currentGroup());
             case PLUS, ADD, EQUALS -> viewport.zoom(1.2);
             case MINUS, SUBTRACT -> viewport.zoom(1 / 1.2);
-            case DIGIT0, NUMPAD0 -> viewport.whole();
+            case DIGIT0, NUMPAD0 -> viewport.fitAll();
             default -> {
                 return;
             }
@@ -364,44 +378,45 @@ public final class GraphView extends StackPane {
         event.consume();
     }
 
-    private int current() {
+    private int currentGroup() {
         return selected < 0 ? 0 : model.groupOf(selected).index();
     }
 
-    private void walk(Walk.Way way) {
-        GroupBox here = boxes.get(current());
-        int at = here.group().steps().indexOf(selected) + (way == Walk.Way.DOWN ? 1 : -1);
-        if (here.unfolded()
-                && (way == Walk.Way.DOWN || way == Walk.Way.UP)
-                && at >= 0
-                && at < here.group().steps().size()) {
-            pick(here.group().steps().get(at), here);
+    private void navigate(GraphNavigation.Direction direction) {
+        StepGroupBox currentBox = boxes.get(currentGroup());
+        int stepIndex =
+                currentBox.group().steps().indexOf(selected) + (direction == GraphNavigation.Direction.DOWN ? 1 : -1);
+        if (currentBox.isExpanded()
+                && (direction == GraphNavigation.Direction.DOWN || direction == GraphNavigation.Direction.UP)
+                && stepIndex >= 0
+                && stepIndex < currentBox.group().steps().size()) {
+            selectByUser(currentBox.group().steps().get(stepIndex), currentBox);
         } else {
-            Walk.from(placed, current(), way)
-                    .ifPresent(next -> pick(boxes.get(next).foremost(), boxes.get(next)));
+            GraphNavigation.neighbour(layoutResult, currentGroup(), direction)
+                    .ifPresent(next -> selectByUser(boxes.get(next).mostRelevantStep(), boxes.get(next)));
         }
     }
 
-    private Node tools() {
-        VBox tools = new Column(
-                tool("graph-zoom-out", Icon.ZOOM_OUT, () -> viewport.zoom(1 / 1.2)),
-                tool("graph-zoom-in", Icon.ZOOM_IN, () -> viewport.zoom(1.2)),
-                tool("graph-fit", Icon.FIT, viewport::whole));
-        tools.getStyleClass().add("graph-tools");
-        tools.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
-        StackPane.setAlignment(tools, Pos.TOP_RIGHT);
-        // Beside the picture: over it, they would hide a part of it.
-        StackPane.setMargin(viewport, new Insets(0, TOOLS, 0, 0));
-        return tools;
+    private Node createToolbar() {
+        VBox toolbar = new CachingVBox(
+                createToolButton("graph-zoom-out", Icon.ZOOM_OUT, () -> viewport.zoom(1 / 1.2)),
+                createToolButton("graph-zoom-in", Icon.ZOOM_IN, () -> viewport.zoom(1.2)),
+                createToolButton("graph-fit", Icon.FIT, viewport::fitAll));
+        toolbar.getStyleClass().add("graph-tools");
+        toolbar.setMaxSize(Region.USE_PREF_SIZE, Region.USE_PREF_SIZE);
+        StackPane.setAlignment(toolbar, Pos.TOP_RIGHT);
+        // Place the toolbar next to the graph, so that it hides nothing.
+        StackPane.setMargin(viewport, new Insets(0, TOOLBAR_WIDTH, 0, 0));
+        return toolbar;
     }
 
-    private Button tool(String id, Icon icon, Runnable action) {
-        Button button = new Button("", icon.picture());
+    private Button createToolButton(String id, Icon icon, Runnable action) {
+        Button button = new Button("", icon.create());
         button.setId(id);
         button.getStyleClass().addAll("flat", "button-icon", "graph-tool");
-        String name = words.texts().get(id.replace('-', '.'));
+        String name = labels.texts().get(id.replace('-', '.'));
         button.setAccessibleText(name);
-        Hint.on(button, name);
+        LazyTooltip.install(button, name);
         button.setOnAction(event -> action.run());
         return button;
     }

@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.engine.run.StepStatus;
+import dev.hearth.engine.state.StepStatus;
 import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * Where a group is, from where its steps are.
+ * The state of a group, derived from its steps.
  *
- * @param status what matters most: a failure, then work, then what ended it early, then whether all is ready
- * @param ready how many steps are done with
- * @param total how many there are
+ * @param status the most important status: failure first, then running, then cancelled or skipped, then waiting or
+ *     complete
+ * @param ready the number of finished steps
+ * @param total the number of steps
  */
 public record GroupState(StepStatus status, int ready, int total) {
-    private static final List<StepStatus> LOUDEST_FIRST = List.of(
+    private static final List<StepStatus> BY_PRIORITY = List.of(
             StepStatus.FAILED,
             StepStatus.ACTING,
             StepStatus.VERIFYING,
@@ -28,11 +29,11 @@ public record GroupState(StepStatus status, int ready, int total) {
             StepStatus.SATISFIED);
 
     public static GroupState of(Collection<StepStatus> steps) {
-        Set<StepStatus> seen = EnumSet.copyOf(steps);
+        Set<StepStatus> present = EnumSet.copyOf(steps);
         int ready = (int) steps.stream()
-                .filter(status -> status.ready() || status == StepStatus.NEEDED)
+                .filter(status -> status.isReady() || status == StepStatus.NEEDED)
                 .count();
         return new GroupState(
-                LOUDEST_FIRST.stream().filter(seen::contains).findFirst().orElseThrow(), ready, steps.size());
+                BY_PRIORITY.stream().filter(present::contains).findFirst().orElseThrow(), ready, steps.size());
     }
 }

@@ -1,93 +1,101 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.ui.graph.Channel.Net;
-import dev.hearth.ui.graph.Route.Level;
+import dev.hearth.ui.graph.LineRoute.Level;
+import dev.hearth.ui.graph.RoutingChannel.Net;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Columns by rank, lanes from top to bottom, lines with right angles in the gaps between. When only the first lane is
- * left it goes on below the others, as a text does in its next line.
+ * Lays out boxes in columns by rank and in lanes from top to bottom, with orthogonal lines in the gaps. When only the
+ * first lane has boxes left, it wraps below the others like a line of text.
  */
 public final class LaneLayout implements GraphLayout {
-    /** Height, from a box's top, at which lines meet it; boxes are at least twice as high. */
-    static final double PORT = 18;
+    /** The distance from the top of a box at which lines attach. Boxes are at least twice as high. */
+    static final double PORT_OFFSET = 18;
 
-    private static final double EDGE = 12;
-    private static final double LABEL = 12;
+    private static final double MARGIN = 12;
+    private static final double LABEL_HEIGHT = 12;
     private static final double ROW_GAP = 5;
     private static final double LANE_GAP = 4;
-    private static final double TRACK = 8;
-    private static final double CHANNEL = 30;
-    /** From the last track to the next box: room for an arrow's head. */
-    private static final double ARROW = 14;
+    private static final double TRACK_SPACING = 8;
+    private static final double MIN_CHANNEL_WIDTH = 30;
+    /** The space for an arrowhead between the last track and the next box. */
+    private static final double ARROW_SPACE = 14;
 
     @Override
-    public Placed place(Sketch sketch) {
-        Grid grid = Grid.of(sketch);
-        List<Route> routes = Router.route(sketch, grid);
-        Heights heights = Heights.of(sketch, grid, routes);
-        List<Channel> channels = channels(sketch, grid, routes, heights);
+    public Result layOut(Input input) {
+        BoxGrid grid = BoxGrid.of(input);
+        List<LineRoute> routes = LineRouter.route(input, grid);
+        RowPositions positions = RowPositions.of(input, grid, routes);
+        List<RoutingChannel> channels = channels(input, grid, routes, positions);
         double[] widths = new double[grid.columnCount()];
-        for (int box = 0; box < grid.boxes(); box++) {
+        for (int box = 0; box < grid.boxCount(); box++) {
             widths[grid.column(box)] = Math.max(
-                    widths[grid.column(box)], sketch.boxes().get(box).size().width());
+                    widths[grid.column(box)], input.boxes().get(box).size().width());
         }
         double[] lefts = new double[widths.length];
         double[] firstTracks = new double[widths.length];
-        double x = EDGE;
+        double x = MARGIN;
         for (int column = 0; column < widths.length; column++) {
             lefts[column] = x;
-            int tracks = channels.get(column).assign();
-            double span = Math.max(0, tracks - 1) * TRACK;
-            double gap = Math.max(CHANNEL, ARROW + span + ARROW);
+            int tracks = channels.get(column).assignTracks();
+            double span = Math.max(0, tracks - 1) * TRACK_SPACING;
+            double gap = Math.max(MIN_CHANNEL_WIDTH, ARROW_SPACE + span + ARROW_SPACE);
             firstTracks[column] = x + widths[column] + (gap - span) / 2;
-            x += widths[column] + (column == widths.length - 1 && tracks == 0 ? EDGE : gap);
+            x += widths[column] + (column == widths.length - 1 && tracks == 0 ? MARGIN : gap);
         }
         List<Area> boxes = new ArrayList<>();
-        for (int box = 0; box < grid.boxes(); box++) {
+        for (int box = 0; box < grid.boxCount(); box++) {
             int column = grid.column(box);
             boxes.add(new Area(
                     lefts[column],
-                    heights.rows[grid.row(box)],
+                    positions.rows[grid.row(box)],
                     widths[column],
-                    sketch.boxes().get(box).size().height()));
+                    input.boxes().get(box).size().height()));
         }
-        List<List<Point>> ways = new ArrayList<>();
+        List<List<Point>> paths = new ArrayList<>();
         for (int i = 0; i < routes.size(); i++) {
-            ways.add(way(sketch.links().get(i), routes.get(i), boxes, heights, channels, firstTracks));
+            paths.add(path(input.links().get(i), routes.get(i), boxes, positions, channels, firstTracks));
         }
         double width = x;
-        List<Area> lanes = heights.bands.stream()
+        List<Area> lanes = positions.bands.stream()
                 .map(band -> new Area(0, band.y(), width, band.height()))
                 .toList();
-        return new Placed(boxes, lanes, ways, width, lanes.getLast().bottom());
+        return new Result(boxes, lanes, paths, width, lanes.getLast().bottom());
     }
 
-    private static List<Channel> channels(Sketch sketch, Grid grid, List<Route> routes, Heights heights) {
-        List<Channel> channels = new ArrayList<>();
+    private static List<RoutingChannel> channels(
+            Input input, BoxGrid grid, List<LineRoute> routes, RowPositions positions) {
+        List<RoutingChannel> channels = new ArrayList<>();
         for (int column = 0; column < grid.columnCount(); column++) {
-            channels.add(new Channel());
+            channels.add(new RoutingChannel());
         }
         for (int i = 0; i < routes.size(); i++) {
-            Route route = routes.get(i);
+            LineRoute route = routes.get(i);
             for (int c = 0; c < route.channels().size(); c++) {
-                boolean back = route.back() && c == 0;
-                boolean forth = route.back() && c == 1;
+                boolean exitsLeft = route.goesBackward() && c == 0;
+                boolean entersRight = route.goesBackward() && c == 1;
                 channels.get(route.channels().get(c))
                         .add(
-                                net(sketch.links().get(i)),
-                                new Channel.End(
-                                        !forth, heights.of(route.levels().get(c))),
-                                new Channel.End(back, heights.of(route.levels().get(c + 1))));
+                                net(input.links().get(i)),
+                                new RoutingChannel.End(
+                                        !entersRight,
+                                        positions.yOf(route.levels().get(c))),
+                                new RoutingChannel.End(
+                                        exitsLeft, positions.yOf(route.levels().get(c + 1))));
             }
         }
         return channels;
     }
 
-    private static List<Point> way(
-            Line line, Route route, List<Area> boxes, Heights heights, List<Channel> channels, double[] firstTracks) {
+    private static List<Point> path(
+            Line line,
+            LineRoute route,
+            List<Area> boxes,
+            RowPositions positions,
+            List<RoutingChannel> channels,
+            double[] firstTracks) {
         if (route.levels().isEmpty()) {
             Area from = boxes.get(line.from());
             double middle = from.x() + from.width() / 2;
@@ -95,70 +103,70 @@ public final class LaneLayout implements GraphLayout {
                     new Point(middle, from.bottom()),
                     new Point(middle, boxes.get(line.to()).y()));
         }
-        List<Point> way = new ArrayList<>();
-        double y = heights.of(route.levels().getFirst());
-        way.add(new Point(boxes.get(line.from()).right(), y));
+        List<Point> points = new ArrayList<>();
+        double y = positions.yOf(route.levels().getFirst());
+        points.add(new Point(boxes.get(line.from()).right(), y));
         for (int c = 0; c < route.channels().size(); c++) {
             int channel = route.channels().get(c);
-            double x = firstTracks[channel] + channels.get(channel).track(net(line)) * TRACK;
-            way.add(new Point(x, y));
-            y = heights.of(route.levels().get(c + 1));
-            way.add(new Point(x, y));
+            double x = firstTracks[channel] + channels.get(channel).track(net(line)) * TRACK_SPACING;
+            points.add(new Point(x, y));
+            y = positions.yOf(route.levels().get(c + 1));
+            points.add(new Point(x, y));
         }
-        way.add(new Point(boxes.get(line.to()).x(), y));
-        return way;
+        points.add(new Point(boxes.get(line.to()).x(), y));
+        return points;
     }
 
     private static Net net(Line line) {
         return new Net(line.from(), line.kind());
     }
 
-    /** From rows to pixels. */
-    private static final class Heights {
+    /** Converts rows to vertical pixel positions. */
+    private static final class RowPositions {
         final double[] rows;
         final List<Area> bands = new ArrayList<>();
 
-        private Heights(int rows) {
+        private RowPositions(int rows) {
             this.rows = new double[rows + 1];
         }
 
-        static Heights of(Sketch sketch, Grid grid, List<Route> routes) {
-            double[] tall = new double[grid.rowCount()];
-            for (int box = 0; box < grid.boxes(); box++) {
-                tall[grid.row(box)] = Math.max(
-                        tall[grid.row(box)], sketch.boxes().get(box).size().height());
+        static RowPositions of(Input input, BoxGrid grid, List<LineRoute> routes) {
+            double[] rowHeights = new double[grid.rowCount()];
+            for (int box = 0; box < grid.boxCount(); box++) {
+                rowHeights[grid.row(box)] = Math.max(
+                        rowHeights[grid.row(box)], input.boxes().get(box).size().height());
             }
             double[] corridors = new double[grid.rowCount() + 1];
             routes.stream()
                     .flatMap(route -> route.levels().stream())
                     .filter(Level::corridor)
-                    .forEach(level ->
-                            corridors[level.row()] = Math.max(corridors[level.row()], (level.track() + 1) * TRACK));
-            Heights heights = new Heights(grid.rowCount());
+                    .forEach(level -> corridors[level.row()] =
+                            Math.max(corridors[level.row()], (level.track() + 1) * TRACK_SPACING));
+            RowPositions positions = new RowPositions(grid.rowCount());
             double y = 0;
             for (int lane = 0; lane < grid.laneCount(); lane++) {
                 double top = y;
-                y += LABEL;
+                y += LABEL_HEIGHT;
                 for (int row = grid.firstRow(lane); row < grid.firstRow(lane + 1); row++) {
                     y += ROW_GAP + corridors[row];
-                    heights.rows[row] = y;
-                    y += tall[row];
+                    positions.rows[row] = y;
+                    y += rowHeights[row];
                 }
                 y += ROW_GAP;
                 if (lane == grid.laneCount() - 1) {
                     y += corridors[grid.rowCount()];
-                    heights.rows[grid.rowCount()] = y;
+                    positions.rows[grid.rowCount()] = y;
                 }
-                heights.bands.add(new Area(0, top, 0, y - top));
+                positions.bands.add(new Area(0, top, 0, y - top));
                 y += LANE_GAP;
             }
-            return heights;
+            return positions;
         }
 
-        double of(Level level) {
+        double yOf(Level level) {
             return level.corridor()
-                    ? rows[level.row()] - ROW_GAP / 2 - level.track() * TRACK
-                    : rows[level.row()] + PORT + level.track() * TRACK;
+                    ? rows[level.row()] - ROW_GAP / 2 - level.track() * TRACK_SPACING
+                    : rows[level.row()] + PORT_OFFSET + level.track() * TRACK_SPACING;
         }
     }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
-import dev.hearth.engine.run.StepStatus;
-import dev.hearth.ui.fx.Hint;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.graph.GraphLayout.Point;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,102 +16,111 @@ import javafx.scene.shape.Polygon;
 import javafx.scene.shape.QuadCurveTo;
 
 /**
- * A line with rounded bends and an arrow's head; solid when it is hard, dashed when it is guidance. Says why it is
- * there.
+ * Draws a link as a line with rounded corners and an arrowhead: solid for a hard dependency, dashed for a recommended
+ * one. Its tooltip gives the reason.
  */
 final class LinkLine extends Parent {
-    private static final double BEND = 6;
-    private static final double HEAD = 7;
-    private static final PseudoClass LIT = PseudoClass.getPseudoClass("lit");
+    private static final double CORNER_RADIUS = 6;
+    private static final double ARROW_SIZE = 7;
+    private static final PseudoClass HIGHLIGHTED = PseudoClass.getPseudoClass("lit");
     private static final PseudoClass DIM = PseudoClass.getPseudoClass("dim");
 
-    private final Link link;
+    private final GroupLink link;
     private final Path stroke;
-    private final Polygon head;
+    private final Polygon arrowhead;
 
-    /** @param met evidence that what is waited for is there; empty while it is not */
-    LinkLine(Link link, List<Point> way, PlanWords words, Supplier<String> met) {
+    /**
+     * Creates the line.
+     *
+     * @param evidence supplies the evidence that the dependency is satisfied, or an empty string while it is not
+     */
+    LinkLine(GroupLink link, List<Point> points, PlanLabels labels, Supplier<String> evidence) {
         this.link = link;
         setId("graph-link-" + link.from() + "-" + link.to());
-        stroke = path(way);
-        stroke.getStyleClass().addAll("graph-line", link.hard() ? "hard" : "guidance");
-        Point end = way.getLast();
-        head = down(way)
+        stroke = path(points);
+        stroke.getStyleClass().addAll("graph-line", link.isHard() ? "hard" : "guidance");
+        Point end = points.getLast();
+        arrowhead = endsDownward(points)
                 ? new Polygon(
                         end.x(),
                         end.y() - 1,
-                        end.x() - HEAD / 2,
-                        end.y() - 1 - HEAD,
-                        end.x() + HEAD / 2,
-                        end.y() - 1 - HEAD)
+                        end.x() - ARROW_SIZE / 2,
+                        end.y() - 1 - ARROW_SIZE,
+                        end.x() + ARROW_SIZE / 2,
+                        end.y() - 1 - ARROW_SIZE)
                 : new Polygon(
                         end.x() - 1,
                         end.y(),
-                        end.x() - 1 - HEAD,
-                        end.y() - HEAD / 2,
-                        end.x() - 1 - HEAD,
-                        end.y() + HEAD / 2);
-        head.getStyleClass().add("graph-arrow");
-        Path target = path(way);
-        target.getStyleClass().add("graph-hit");
-        getChildren().addAll(stroke, head, target);
-        String why = link.whys().stream().map(words::why).collect(Collectors.joining("\n"));
-        String text = words.texts()
-                .get(link.hard() ? "graph.link.hard" : "graph.link.guidance", java.util.Map.of("why", why));
-        Hint.on(
-                target,
-                () -> met.get().isBlank()
+                        end.x() - 1 - ARROW_SIZE,
+                        end.y() - ARROW_SIZE / 2,
+                        end.x() - 1 - ARROW_SIZE,
+                        end.y() + ARROW_SIZE / 2);
+        arrowhead.getStyleClass().add("graph-arrow");
+        Path hitArea = path(points);
+        hitArea.getStyleClass().add("graph-hit");
+        getChildren().addAll(stroke, arrowhead, hitArea);
+        String reason = link.reasons().stream().map(labels::edgeReason).collect(Collectors.joining("\n"));
+        String text = labels.texts()
+                .get(link.isHard() ? "graph.link.hard" : "graph.link.guidance", java.util.Map.of("why", reason));
+        LazyTooltip.install(
+                hitArea,
+                () -> evidence.get().isBlank()
                         ? text
-                        : words.texts()
+                        : labels.texts()
                                 .get(
                                         "graph.link.met",
-                                        java.util.Map.of("text", text, "evidence", words.said(met.get()))));
+                                        java.util.Map.of("text", text, "evidence", labels.evidence(evidence.get()))));
         setAccessibleText(text);
     }
 
-    private static Path path(List<Point> way) {
-        Path path = new Path(new MoveTo(way.getFirst().x(), way.getFirst().y()));
-        for (int i = 1; i < way.size() - 1; i++) {
-            Point corner = way.get(i);
-            Point in = toward(corner, way.get(i - 1));
-            Point out = toward(corner, way.get(i + 1));
+    private static Path path(List<Point> points) {
+        Path path = new Path(new MoveTo(points.getFirst().x(), points.getFirst().y()));
+        for (int i = 1; i < points.size() - 1; i++) {
+            Point corner = points.get(i);
+            Point in = toward(corner, points.get(i - 1));
+            Point out = toward(corner, points.get(i + 1));
             path.getElements()
                     .addAll(new LineTo(in.x(), in.y()), new QuadCurveTo(corner.x(), corner.y(), out.x(), out.y()));
         }
-        Point end = way.getLast();
-        path.getElements().add(down(way) ? new LineTo(end.x(), end.y() - HEAD) : new LineTo(end.x() - HEAD, end.y()));
+        Point end = points.getLast();
+        path.getElements()
+                .add(
+                        endsDownward(points)
+                                ? new LineTo(end.x(), end.y() - ARROW_SIZE)
+                                : new LineTo(end.x() - ARROW_SIZE, end.y()));
         return path;
     }
 
-    /** Into the top of a box, and not into its left side. */
-    private static boolean down(List<Point> way) {
-        return way.getLast().x() == way.get(way.size() - 2).x();
+    /** Returns whether the line enters the top of a box rather than its left side. */
+    private static boolean endsDownward(List<Point> points) {
+        return points.getLast().x() == points.get(points.size() - 2).x();
     }
 
-    /** A bend's length from the corner on, or half the way when that is short. */
+    /** Returns the point one corner radius from the corner, or halfway along a shorter segment. */
     private static Point toward(Point corner, Point other) {
         double length = Math.abs(other.x() - corner.x()) + Math.abs(other.y() - corner.y());
-        double part = length == 0 ? 0 : Math.min(BEND, length / 2) / length;
-        return new Point(corner.x() + (other.x() - corner.x()) * part, corner.y() + (other.y() - corner.y()) * part);
+        double fraction = length == 0 ? 0 : Math.min(CORNER_RADIUS, length / 2) / length;
+        return new Point(
+                corner.x() + (other.x() - corner.x()) * fraction, corner.y() + (other.y() - corner.y()) * fraction);
     }
 
-    Link link() {
+    GroupLink link() {
         return link;
     }
 
-    /** A line is as far as what it leads to; done when what it comes from is. */
-    void show(StepStatus from, StepStatus to) {
-        StepStatus shown = to.running() ? StepStatus.ACTING : from.ready() ? StepStatus.DONE : StepStatus.WAITING;
-        StatusLook.show(stroke, shown);
-        StatusLook.show(head, shown);
+    /** Shows the line as running while its target runs, otherwise as done once its source is complete. */
+    void updateStatus(StepStatus from, StepStatus to) {
+        StepStatus shown = to.isRunning() ? StepStatus.ACTING : from.isReady() ? StepStatus.DONE : StepStatus.WAITING;
+        StatusStyle.apply(stroke, shown);
+        StatusStyle.apply(arrowhead, shown);
     }
 
-    void light(boolean lit, boolean dim) {
-        for (var part : List.of(stroke, head)) {
-            part.pseudoClassStateChanged(LIT, lit);
-            part.pseudoClassStateChanged(DIM, dim);
+    void setHighlight(boolean highlighted, boolean dim) {
+        for (var shape : List.of(stroke, arrowhead)) {
+            shape.pseudoClassStateChanged(HIGHLIGHTED, highlighted);
+            shape.pseudoClassStateChanged(DIM, dim);
         }
-        if (lit) {
+        if (highlighted) {
             toFront();
         }
     }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A plan as a picture: groups of steps in lanes (one a node, one for the cluster), what waits for what, and why. Model
- * and layout are pure and tested by laws on random plans and by a text picture; the views only draw them.
+ * Shows a plan as a graph: groups of steps in lanes (one per node and one for the cluster), their dependencies and the
+ * reasons for them. The model and layout are pure, and are tested with invariants on random plans and an approved text
+ * rendering. The views only draw them.
  */
 @NullMarked
 package dev.hearth.ui.graph;

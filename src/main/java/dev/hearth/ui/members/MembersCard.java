@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.members;
 
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Words;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -17,51 +17,58 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.Subscription;
 
-/** The members, and whether what is told of them is of now. */
-public final class MembersCard extends Column {
+/** A card that lists the cluster's nodes and says whether the data is current. */
+public final class MembersCard extends CachingVBox {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private final Texts texts;
-    private final Subscription follows;
+    private final Subscription subscription;
 
     /**
-     * @param page begins the ids of what is in it
-     * @param before what is shown as long as nothing newer is known
+     * Creates the card.
+     *
+     * @param idPrefix the prefix of the ids of its controls
+     * @param fallback the members to show until newer data is available
      */
     public MembersCard(
-            String page, List<Member> before, ObservableValue<Optional<LiveMembers.Live>> source, Texts texts) {
+            String idPrefix,
+            List<ClusterMember> fallback,
+            ObservableValue<Optional<MemberWatch.State>> source,
+            Texts texts) {
         this.texts = texts;
-        MembersTable table = new MembersTable(page + "-members", before, texts);
-        Label now = Words.of("", "h-muted", "h-small");
-        now.setId(page + "-live");
-        Card card = new Card(Icon.NODES, texts.get("members.title"), table).withTools(now);
+        MembersTable table = new MembersTable(idPrefix + "-members", fallback, texts);
+        Label statusLabel = Labels.wrapping("", "h-muted", "h-small");
+        statusLabel.setId(idPrefix + "-live");
+        Card card = new Card(Icon.NODES, texts.get("members.title"), table).withHeaderControls(statusLabel);
         card.setSpacing(9);
-        // The note breaks its lines instead.
+        // Wrap the status note instead of truncating the title.
         card.title().setMinWidth(USE_PREF_SIZE);
         VBox.setVgrow(card, Priority.ALWAYS);
         getChildren().add(card);
-        follows = source.subscribe(live -> {
-            table.show(live.map(LiveMembers.Live::members).orElse(before));
-            now.setText(live.map(this::words).orElseGet(() -> before.isEmpty() ? "" : texts.get("members.live.not")));
-            now.setGraphic(
-                    live.filter(found -> found.silentSince().isEmpty()).isPresent()
-                            ? Icon.OK.picture("h-done")
-                            : live.filter(found -> !found.withheld()).isPresent()
-                                    ? Icon.WARNING.picture("h-warn")
-                                    : Icon.PENDING.picture("h-waiting"));
+        subscription = source.subscribe(state -> {
+            table.setMembers(state.map(MemberWatch.State::members).orElse(fallback));
+            statusLabel.setText(state.map(this::statusText)
+                    .orElseGet(() -> fallback.isEmpty() ? "" : texts.get("members.live.not")));
+            statusLabel.setGraphic(
+                    state.filter(current -> current.unreachableSince().isEmpty())
+                                    .isPresent()
+                            ? Icon.OK.create("h-done")
+                            : state.filter(current -> !current.needsSecret()).isPresent()
+                                    ? Icon.WARNING.create("h-warn")
+                                    : Icon.PENDING.create("h-waiting"));
         });
     }
 
-    /** Follows no more; what is shown stays. */
-    public void end() {
-        follows.unsubscribe();
+    /** Stops updating the card and keeps its current content. */
+    public void dispose() {
+        subscription.unsubscribe();
     }
 
-    private String words(LiveMembers.Live live) {
-        return live.withheld()
+    private String statusText(MemberWatch.State state) {
+        return state.needsSecret()
                 ? texts.get("members.live.withheld")
-                : live.silentSince()
+                : state.unreachableSince()
                         .map(since -> texts.get("members.live.silent", Map.of("time", TIME.format(since))))
                         .orElseGet(() -> texts.get("members.live"));
     }

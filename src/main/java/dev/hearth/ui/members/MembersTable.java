@@ -3,10 +3,10 @@ package dev.hearth.ui.members;
 
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
-import dev.hearth.domain.cluster.Role;
-import dev.hearth.text.Texts;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Fonts;
-import dev.hearth.ui.fx.Ruler;
+import dev.hearth.ui.fx.TextMetrics;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,44 +20,47 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 
 /**
- * The nodes and what the cluster says of them. Columns are as wide as their words. Where there is no room for that,
- * what is not known is a question mark, and a name gives way before an address does.
+ * A table of the nodes and their conditions. Columns are as wide as their text. If space is short, Unknown becomes a
+ * question mark, and names are truncated before IP addresses.
  */
-final class MembersTable extends TableView<Member> {
-    private static final double ROW = 28;
-    private static final double HEADER = 34;
-    /** Of the style class done-members, in pixels; titles are bold, which is about as wide as a pixel more. */
-    private static final double FONT = 13;
+final class MembersTable extends TableView<ClusterMember> {
+    private static final double ROW_HEIGHT = 28;
+    private static final double HEADER_HEIGHT = 34;
+    /**
+     * The font size of the style class done-members, in pixels. Bold headers are about as wide as text that is one
+     * pixel larger.
+     */
+    private static final double FONT_SIZE = 13;
 
     private static final double PADDING = 11;
-    private static final double PICTURE = 20;
-    private static final double SHORTEST_NAME = 44;
+    private static final double ICON_WIDTH = 20;
+    private static final double MIN_NAME_WIDTH = 44;
 
-    /** Columns that say what the API says. */
-    private static final Set<String> STATES = Set.of("members.ready", "members.voter");
+    /** The columns that show node conditions. */
+    private static final Set<String> CONDITION_COLUMNS = Set.of("members.ready", "members.voter");
 
     private final Texts texts;
-    private final BooleanProperty roomy = new SimpleBooleanProperty(true);
+    private final BooleanProperty fullLabelsFit = new SimpleBooleanProperty(true);
 
-    MembersTable(String id, List<Member> members, Texts texts) {
+    MembersTable(String id, List<ClusterMember> members, Texts texts) {
         this.texts = texts;
         setId(id);
         getStyleClass().addAll(Styles.DENSE, Tweaks.EDGE_TO_EDGE, "done-members");
         setAccessibleText(texts.get("members.title"));
-        setColumnResizePolicy(this::share);
-        setFixedCellSize(ROW);
+        setColumnResizePolicy(this::distributeWidths);
+        setFixedCellSize(ROW_HEIGHT);
         getColumns()
                 .setAll(List.of(
-                        column("members.name", Member::name),
+                        column("members.name", ClusterMember::name),
                         column("members.role", this::role),
-                        column("members.address", Member::address),
-                        column("members.ready", Member::ready),
-                        column("members.voter", MembersTable::voter)));
-        show(members);
+                        column("members.address", ClusterMember::address),
+                        column("members.ready", ClusterMember::ready),
+                        column("members.voter", MembersTable::etcdVoter)));
+        setMembers(members);
     }
 
-    /** Rows that stay the same keep their place and selection. */
-    void show(List<Member> members) {
+    /** Updates the rows. Unchanged rows keep their position and selection. */
+    void setMembers(List<ClusterMember> members) {
         for (int i = 0; i < members.size(); i++) {
             if (i >= getItems().size()) {
                 getItems().add(members.get(i));
@@ -66,71 +69,82 @@ final class MembersTable extends TableView<Member> {
             }
         }
         getItems().remove(members.size(), getItems().size());
-        setPrefHeight(HEADER + ROW * members.size() + 1);
+        setPrefHeight(HEADER_HEIGHT + ROW_HEIGHT * members.size() + 1);
         setMinHeight(getPrefHeight());
         setMaxHeight(getPrefHeight());
-        share(new ResizeFeatures<>(this, null, 0.0));
+        distributeWidths(new ResizeFeatures<>(this, null, 0.0));
     }
 
-    private String role(Member member) {
-        return texts.get(member.role() == Role.SERVER ? "members.role.server" : "members.role.agent");
+    private String role(ClusterMember member) {
+        return texts.get(member.role() == NodeRole.SERVER ? "members.role.server" : "members.role.agent");
     }
 
-    /** k3s leaves EtcdIsVoter as it was on a server that is gone: only one that is Ready is believed. */
-    private static String voter(Member member) {
-        return member.ready().equals("True") ? member.voter() : Member.UNSEEN;
+    /**
+     * Returns EtcdIsVoter only for a Ready node, because k3s leaves the condition unchanged on a server that is
+     * offline.
+     */
+    private static String etcdVoter(ClusterMember member) {
+        return member.ready().equals("True") ? member.etcdVoter() : ClusterMember.NOT_REPORTED;
     }
 
-    /** Gives each column what its words need, and as much of the rest as the others; nobody drags them. */
-    private boolean share(ResizeFeaturesBase<?> asked) {
-        double room = asked.getContentWidth();
-        if (asked.getColumn() != null || room <= 0) {
+    /**
+     * Gives each column the width of its text plus an equal share of the remainder. Users cannot resize the columns.
+     */
+    private boolean distributeWidths(ResizeFeaturesBase<?> features) {
+        double available = features.getContentWidth();
+        if (features.getColumn() != null || available <= 0) {
             return false;
         }
-        double[] whole = needs(true);
-        roomy.set(DoubleStream.of(whole).sum() <= room);
-        double[] widths = roomy.get() ? whole : needs(false);
-        double rest = room - DoubleStream.of(widths).sum();
-        widths[0] = Math.max(SHORTEST_NAME, widths[0] + Math.min(rest, 0));
-        double each = Math.floor(Math.max(rest, 0) / widths.length);
-        widths[widths.length - 1] += Math.max(rest, 0) - each * widths.length;
-        ResizeFeatures<Member> all = new ResizeFeatures<>(this, null, 0.0);
+        double[] fullWidths = requiredWidths(true);
+        fullLabelsFit.set(DoubleStream.of(fullWidths).sum() <= available);
+        double[] widths = fullLabelsFit.get() ? fullWidths : requiredWidths(false);
+        double rest = available - DoubleStream.of(widths).sum();
+        widths[0] = Math.max(MIN_NAME_WIDTH, widths[0] + Math.min(rest, 0));
+        double extra = Math.floor(Math.max(rest, 0) / widths.length);
+        widths[widths.length - 1] += Math.max(rest, 0) - extra * widths.length;
+        ResizeFeatures<ClusterMember> resizer = new ResizeFeatures<>(this, null, 0.0);
         for (int i = 0; i < widths.length; i++) {
-            all.setColumnWidth(getColumns().get(i), widths[i] + each);
+            resizer.setColumnWidth(getColumns().get(i), widths[i] + extra);
         }
         return true;
     }
 
-    /** @param whole whether there is room for every word that a state may have */
-    private double[] needs(boolean whole) {
-        double state =
-                PICTURE + widest(Stream.of("True", "False", "Unknown").map(each -> StateCell.word(each, whole, texts)));
+    /**
+     * Returns the width that each column needs.
+     *
+     * @param fullLabels whether conditions use their full labels
+     */
+    private double[] requiredWidths(boolean fullLabels) {
+        double conditionWidth = ICON_WIDTH
+                + maxTextWidth(Stream.of("True", "False", "Unknown")
+                        .map(condition -> ConditionCell.label(condition, fullLabels, texts)));
         return getColumns().stream()
                 .mapToDouble(column -> PADDING
                         + Math.max(
-                                Ruler.widest(List.of(column.getText()), Fonts.TEXT, FONT + 1),
-                                STATES.contains(column.getId())
-                                        ? state
-                                        : widest(getItems().stream()
+                                TextMetrics.maxWidth(List.of(column.getText()), Fonts.TEXT, FONT_SIZE + 1),
+                                CONDITION_COLUMNS.contains(column.getId())
+                                        ? conditionWidth
+                                        : maxTextWidth(getItems().stream()
                                                 .map(column::getCellData)
                                                 .map(String::valueOf))))
                 .toArray();
     }
 
-    private static double widest(Stream<String> words) {
-        return Ruler.widest(words.toList(), Fonts.TEXT, FONT);
+    private static double maxTextWidth(Stream<String> strings) {
+        return TextMetrics.maxWidth(strings.toList(), Fonts.TEXT, FONT_SIZE);
     }
 
-    private TableColumn<Member, String> column(String title, Function<Member, String> value) {
-        TableColumn<Member, String> column = new TableColumn<>(texts.get(title));
+    private TableColumn<ClusterMember, String> column(String title, Function<ClusterMember, String> value) {
+        TableColumn<ClusterMember, String> column = new TableColumn<>(texts.get(title));
         column.setId(title);
-        // Any but the toolkit's own width: those it measures cell by cell, as soon as the table is in a window.
-        column.setPrefWidth(SHORTEST_NAME);
+        // Set any non-default width. Otherwise JavaFX measures the column cell by cell as soon as the table is in a
+        // window.
+        column.setPrefWidth(MIN_NAME_WIDTH);
         column.setCellValueFactory(row -> new SimpleStringProperty(value.apply(row.getValue())));
         column.setReorderable(false);
         column.setSortable(false);
-        if (STATES.contains(title)) {
-            column.setCellFactory(_ -> new StateCell(roomy, texts));
+        if (CONDITION_COLUMNS.contains(title)) {
+            column.setCellFactory(_ -> new ConditionCell(fullLabelsFit, texts));
         }
         return column;
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The members of a cluster as the API tells of them now. Tested with the pages that show them. */
+/** The live list of a cluster's nodes, as the API server reports them. Tested with the pages that show it. */
 @NullMarked
 package dev.hearth.ui.members;
 

@@ -2,20 +2,20 @@
 package dev.hearth.ui.preferences;
 
 import atlantafx.base.theme.Styles;
-import dev.hearth.port.Preferences;
-import dev.hearth.port.ProxyChoice;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Dialog;
-import dev.hearth.ui.component.DialogField;
-import dev.hearth.ui.component.Dropdown;
-import dev.hearth.ui.component.Fact;
-import dev.hearth.ui.component.ProblemRow;
-import dev.hearth.ui.component.Words;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.ProxySetting;
+import dev.hearth.port.UserPreferences;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.DialogField;
+import dev.hearth.ui.control.Dropdown;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ModalDialog;
+import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.wizard.Desktop;
+import dev.hearth.ui.wizard.DesktopIntegration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -28,53 +28,67 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Theme, language, movement, data folder and proxy; each holds as soon as it is chosen. */
+/**
+ * The dialog for theme, language, animations, data folder and proxy. Each setting is applied as soon as it is changed.
+ */
 public final class PreferencesDialog {
     private final PreferencesViewModel model;
     private final Texts texts;
-    private final Desktop desktop;
+    private final DesktopIntegration desktop;
 
-    private PreferencesDialog(PreferencesViewModel model, Texts texts, Desktop desktop) {
+    private PreferencesDialog(PreferencesViewModel model, Texts texts, DesktopIntegration desktop) {
         this.model = model;
         this.texts = texts;
         this.desktop = desktop;
     }
 
-    public static Dialog of(PreferencesViewModel model, Texts texts, Desktop desktop, Runnable close) {
-        return new PreferencesDialog(model, texts, desktop).dialog(close);
+    public static ModalDialog of(PreferencesViewModel model, Texts texts, DesktopIntegration desktop, Runnable close) {
+        return new PreferencesDialog(model, texts, desktop).buildDialog(close);
     }
 
-    private Dialog dialog(Runnable close) {
-        Preferences now = model.current();
-        ComboBox<Preferences.Look> look = choice("theme", Preferences.Look.class, now.look(), Preferences::withLook);
-        Button done = Buttons.of("preferences-close", Icon.CHECK, texts.get("preferences.close"), close, Styles.ACCENT);
-        HBox buttons = new HBox(8, Words.gap(), done);
+    private ModalDialog buildDialog(Runnable close) {
+        UserPreferences current = model.current();
+        ComboBox<UserPreferences.ThemeChoice> themeBox =
+                preferenceBox("theme", UserPreferences.ThemeChoice.class, current.theme(), UserPreferences::withTheme);
+        Button closeButton =
+                Buttons.of("preferences-close", Icon.CHECK, texts.get("preferences.close"), close, Styles.ACCENT);
+        HBox buttons = new HBox(8, Labels.spacer(), closeButton);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        Fact restart = new Fact(Icon.INFO, "h-running", texts.get("preferences.restart"));
-        restart.visibleProperty().bind(model.restartProperty());
+        IconText restart = new IconText(Icon.INFO, "h-running", texts.get("preferences.restart"));
+        restart.visibleProperty().bind(model.restartRequiredProperty());
         restart.managedProperty().bind(restart.visibleProperty());
-        VBox problems = new Column();
+        VBox problems = new CachingVBox();
         model.problemProperty().subscribe(problem -> {
             problems.getChildren()
-                    .setAll(problem.map(some -> new ProblemRow(some, texts)).stream()
+                    .setAll(problem.map(value -> new ProblemRow(value, texts)).stream()
                             .toList());
             problems.setManaged(problem.isPresent());
         });
         Card card = new Card(
                 Icon.PREFERENCES,
                 texts.get("preferences.title"),
-                row("theme", look),
+                row("theme", themeBox),
                 row(
                         "language",
-                        choice("language", Preferences.Language.class, now.language(), Preferences::withLanguage)),
-                row("motion", choice("motion", Preferences.Movement.class, now.movement(), Preferences::withMovement)),
-                row("proxy", proxy()),
-                row("data", data()),
-                Words.of(texts.get("preferences.data.hint"), "h-small", "h-muted", "h-under-field"),
+                        preferenceBox(
+                                "language",
+                                UserPreferences.Language.class,
+                                current.language(),
+                                UserPreferences::withLanguage)),
+                row(
+                        "motion",
+                        preferenceBox(
+                                "motion",
+                                UserPreferences.Animations.class,
+                                current.animations(),
+                                UserPreferences::withAnimations)),
+                row("proxy", proxyControls()),
+                row("data", dataFolderControls()),
+                Labels.wrapping(texts.get("preferences.data.hint"), "h-small", "h-muted", "h-under-field"),
                 restart,
                 problems,
                 buttons);
-        return new Dialog("preferences-dialog", card, look, close);
+        return new ModalDialog("preferences-dialog", card, themeBox, close);
     }
 
     private HBox row(String key, javafx.scene.Node input) {
@@ -83,12 +97,12 @@ public final class PreferencesDialog {
         return row;
     }
 
-    private <E extends Enum<E>> ComboBox<E> choice(
-            String key, Class<E> type, E now, BiFunction<Preferences, E, Preferences> with) {
-        return box(key, type, now, chosen -> model.change(some -> with.apply(some, chosen)));
+    private <E extends Enum<E>> ComboBox<E> preferenceBox(
+            String key, Class<E> type, E current, BiFunction<UserPreferences, E, UserPreferences> setter) {
+        return enumBox(key, type, current, selected -> model.update(value -> setter.apply(value, selected)));
     }
 
-    private <E extends Enum<E>> ComboBox<E> box(String key, Class<E> type, E now, Consumer<E> chosen) {
+    private <E extends Enum<E>> ComboBox<E> enumBox(String key, Class<E> type, E current, Consumer<E> onSelected) {
         ComboBox<E> box = new Dropdown<>(
                 "preferences-" + key,
                 texts.get("preferences." + key),
@@ -96,63 +110,65 @@ public final class PreferencesDialog {
                 each -> texts.get("preferences." + key + "." + each.name().toLowerCase(Locale.ROOT)));
         box.setMaxWidth(Double.MAX_VALUE);
         box.getItems().setAll(type.getEnumConstants());
-        box.setValue(now);
-        box.valueProperty().subscribe(chosen);
+        box.setValue(current);
+        box.valueProperty().subscribe(onSelected);
         return box;
     }
 
-    private HBox proxy() {
-        ProxyChoice now = model.current().proxy();
-        TextField own = new TextField(now.kind() == ProxyChoice.Kind.OWN ? now.text() : "");
-        own.setId("preferences-proxy-own");
-        own.setPromptText(texts.get("preferences.proxy.example"));
-        own.setAccessibleText(texts.get("preferences.proxy.own"));
-        own.setAccessibleHelp(texts.get("preferences.proxy.hint"));
-        Words.exact(own);
-        HBox.setHgrow(own, Priority.ALWAYS);
-        ComboBox<ProxyChoice.Kind> kind = box("proxy", ProxyChoice.Kind.class, now.kind(), chosen -> {
-            own.setVisible(chosen == ProxyChoice.Kind.OWN);
-            own.setManaged(own.isVisible());
-            take(chosen, own);
+    private HBox proxyControls() {
+        ProxySetting current = model.current().proxy();
+        TextField customProxy = new TextField(current.kind() == ProxySetting.Kind.OWN ? current.text() : "");
+        customProxy.setId("preferences-proxy-own");
+        customProxy.setPromptText(texts.get("preferences.proxy.example"));
+        customProxy.setAccessibleText(texts.get("preferences.proxy.own"));
+        customProxy.setAccessibleHelp(texts.get("preferences.proxy.hint"));
+        Labels.monospace(customProxy);
+        HBox.setHgrow(customProxy, Priority.ALWAYS);
+        ComboBox<ProxySetting.Kind> kind = enumBox("proxy", ProxySetting.Kind.class, current.kind(), selected -> {
+            customProxy.setVisible(selected == ProxySetting.Kind.OWN);
+            customProxy.setManaged(customProxy.isVisible());
+            applyProxy(selected, customProxy);
         });
-        own.textProperty().subscribe(() -> take(kind.getValue(), own));
-        return new HBox(8, kind, own);
+        customProxy.textProperty().subscribe(() -> applyProxy(kind.getValue(), customProxy));
+        return new HBox(8, kind, customProxy);
     }
 
-    /** What is no address yet changes nothing. */
-    private void take(ProxyChoice.Kind kind, TextField own) {
-        Optional<ProxyChoice> wanted = switch (kind) {
-            case SYSTEM -> Optional.of(ProxyChoice.SYSTEM);
-            case NONE -> Optional.of(ProxyChoice.NONE);
-            case OWN -> ProxyChoice.parse(own.getText()).filter(choice -> choice.kind() == ProxyChoice.Kind.OWN);
+    /** Applies the proxy setting. Input that is not yet a valid address changes nothing. */
+    private void applyProxy(ProxySetting.Kind kind, TextField customProxy) {
+        Optional<ProxySetting> parsed = switch (kind) {
+            case SYSTEM -> Optional.of(ProxySetting.SYSTEM);
+            case NONE -> Optional.of(ProxySetting.NONE);
+            case OWN ->
+                ProxySetting.parse(customProxy.getText()).filter(choice -> choice.kind() == ProxySetting.Kind.OWN);
         };
-        own.pseudoClassStateChanged(
-                Styles.STATE_DANGER, wanted.isEmpty() && !own.getText().isBlank());
-        wanted.ifPresent(choice -> model.change(some -> some.withProxy(choice)));
+        customProxy.pseudoClassStateChanged(
+                Styles.STATE_DANGER, parsed.isEmpty() && !customProxy.getText().isBlank());
+        parsed.ifPresent(choice -> model.update(value -> value.withProxy(choice)));
     }
 
-    private HBox data() {
-        TextField path = new TextField(model.data().toString());
+    private HBox dataFolderControls() {
+        TextField path = new TextField(model.dataFolder().toString());
         path.setId("preferences-data");
         path.setEditable(false);
         path.setAccessibleText(texts.get("preferences.data"));
         path.setAccessibleHelp(texts.get("preferences.data.hint"));
-        Words.exact(path).getStyleClass().add("h-small");
+        Labels.monospace(path).getStyleClass().add("h-small");
         HBox.setHgrow(path, Priority.ALWAYS);
         Button open = Buttons.of(
                 "preferences-data-open",
                 Icon.OPEN,
                 texts.get("preferences.data.open"),
-                () -> desktop.show(model.data()));
-        Button change = Buttons.says(
+                () -> desktop.openFolder(model.dataFolder()));
+        Button change = Buttons.withHelp(
                 Buttons.of(
                         "preferences-data-change",
                         Icon.WOULD_CHANGE,
                         texts.get("preferences.data.change"),
-                        () -> desktop.folder(texts.get("preferences.data")).ifPresent(folder -> {
-                            model.change(some -> some.withData(Optional.of(folder)));
-                            path.setText(model.data().toString());
-                        })),
+                        () -> desktop.chooseFolder(texts.get("preferences.data"))
+                                .ifPresent(folder -> {
+                                    model.update(value -> value.withDataDirectory(Optional.of(folder)));
+                                    path.setText(model.dataFolder().toString());
+                                })),
                 texts.get("help.preferences-data"));
         return new HBox(8, path, open, change);
     }

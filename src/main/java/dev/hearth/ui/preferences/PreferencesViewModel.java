@@ -3,8 +3,8 @@ package dev.hearth.ui.preferences;
 
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.port.Preferences;
 import dev.hearth.port.PreferencesStore;
+import dev.hearth.port.UserPreferences;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -15,57 +15,61 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
-/** The preferences as they are; what is changed holds and is kept at once. Used on the window's thread alone. */
+/** Holds the current preferences. Changes are applied and saved immediately. Use only on the FX thread. */
 public final class PreferencesViewModel {
     private final PreferencesStore store;
     private final Executor ui;
     private final Executor background;
-    private final Preferences atStart;
-    private final ReadOnlyObjectWrapper<Preferences> current;
+    private final UserPreferences atStart;
+    private final ReadOnlyObjectWrapper<UserPreferences> current;
     private final ObjectProperty<Optional<Problem>> problem;
 
-    /** @param ui runs on the window's thread */
+    /**
+     * Creates the view model.
+     *
+     * @param ui runs tasks on the FX thread
+     */
     public PreferencesViewModel(PreferencesStore store, Executor ui, Executor background) {
         this.store = store;
         this.ui = ui;
         this.background = background;
-        PreferencesStore.Read read = store.read();
+        PreferencesStore.ReadResult read = store.read();
         this.atStart = read.preferences();
         this.current = new ReadOnlyObjectWrapper<>(atStart);
         this.problem = new SimpleObjectProperty<>(read.problem());
     }
 
-    public ReadOnlyObjectProperty<Preferences> currentProperty() {
+    public ReadOnlyObjectProperty<UserPreferences> currentProperty() {
         return current.getReadOnlyProperty();
     }
 
-    public Preferences current() {
+    public UserPreferences current() {
         return current.get();
     }
 
-    /** As {@link #problemProperty}. */
+    /** Returns the current value of {@link #problemProperty}. */
     public Optional<Problem> problem() {
         return problem.get();
     }
 
-    /** Why they could not be read, or not be kept. */
+    /** Returns the reason why the preferences could not be read or saved. */
     ObservableValue<Optional<Problem>> problemProperty() {
         return problem;
     }
 
-    public void change(UnaryOperator<Preferences> edit) {
-        Preferences wanted = edit.apply(current.get());
-        if (!wanted.equals(current.get())) {
-            current.set(wanted);
+    public void update(UnaryOperator<UserPreferences> edit) {
+        UserPreferences updated = edit.apply(current.get());
+        if (!updated.equals(current.get())) {
+            current.set(updated);
             background.execute(() -> {
-                Optional<Problem> said = kept();
-                ui.execute(() -> problem.set(said));
+                Optional<Problem> result = save();
+                ui.execute(() -> problem.set(result));
             });
         }
     }
 
-    /** What holds now, and so the last of several that were changed at once. */
-    private synchronized Optional<Problem> kept() {
+    /** Saves the current value, so that the last of several quick changes wins. */
+    private synchronized Optional<Problem> save() {
         try {
             store.save(current.get());
             return Optional.empty();
@@ -74,13 +78,13 @@ public final class PreferencesViewModel {
         }
     }
 
-    /** Whether something holds only when Hearth is started again. */
-    ObservableValue<Boolean> restartProperty() {
-        return current.map(
-                now -> now.language() != atStart.language() || !now.data().equals(atStart.data()));
+    /** Returns whether a change takes effect only after a restart. */
+    ObservableValue<Boolean> restartRequiredProperty() {
+        return current.map(preferences -> preferences.language() != atStart.language()
+                || !preferences.dataDirectory().equals(atStart.dataDirectory()));
     }
 
-    Path data() {
-        return current.get().data().orElse(store.usualData());
+    Path dataFolder() {
+        return current.get().dataDirectory().orElse(store.defaultDataDirectory());
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What the user chose for all clusters: theme, language, movement, data folder, proxy. The view-model is tested without
- * a toolkit, the dialog on the headless one.
+ * User preferences that apply to all clusters: theme, language, animations, data folder and proxy. The view model is
+ * tested without a toolkit, and the dialog on the headless toolkit.
  */
 @NullMarked
 package dev.hearth.ui.preferences;

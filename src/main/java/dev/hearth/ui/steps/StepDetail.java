@@ -1,38 +1,38 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.steps;
 
-import dev.hearth.engine.run.StepStatus;
-import dev.hearth.text.ProblemText;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.i18n.ProblemText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * All that is known of one step, in words.
+ * Everything known about a step, as display text.
  *
- * @param place the node, or the cluster and this computer
- * @param slow whether it takes longer than usual
- * @param facts in the order in which they are read; none is empty
- * @param hindrance what seems to hinder its wait
- * @param problem why it failed
- * @param said the machine's own words on the failure or what hinders; may be empty
+ * @param target the node, or the cluster and this computer
+ * @param slow whether it is taking longer than expected
+ * @param facts non-empty facts, in display order
+ * @param stallCause the problem that appears to stall it
+ * @param problem the reason why it failed
+ * @param rawOutput the raw output for the failure or the stall; may be empty
  */
 public record StepDetail(
         int ordinal,
         String title,
-        String place,
+        String target,
         StepStatus status,
         boolean slow,
         List<Fact> facts,
-        Optional<ProblemText> hindrance,
+        Optional<ProblemText> stallCause,
         Optional<ProblemText> problem,
-        String said) {
+        String rawOutput) {
     public StepDetail {
         facts = List.copyOf(facts);
     }
 
-    /** Whether nothing but the words of its facts is different, as when only time has passed. */
-    boolean reads(StepDetail other) {
+    /** Returns whether only the texts of the facts differ, as when only time has passed. */
+    boolean differsOnlyInFactTexts(StepDetail other) {
         return facts.stream()
                         .map(Fact::kind)
                         .toList()
@@ -40,32 +40,34 @@ public record StepDetail(
                 && equals(new StepDetail(
                         other.ordinal,
                         other.title,
-                        other.place,
+                        other.target,
                         other.status,
                         other.slow,
                         facts,
-                        other.hindrance,
+                        other.stallCause,
                         other.problem,
-                        other.said));
+                        other.rawOutput));
     }
 
-    /** With a fact before the others. */
-    public StepDetail first(Fact fact) {
+    /** Returns a copy with a fact inserted before the others. */
+    public StepDetail withLeadingFact(Fact fact) {
         return new StepDetail(
                 ordinal,
                 title,
-                place,
+                target,
                 status,
                 slow,
                 Stream.concat(Stream.of(fact), facts.stream()).toList(),
-                hindrance,
+                stallCause,
                 problem,
-                said);
+                rawOutput);
     }
 
     /**
-     * @param kind text key {@code run.fact.*}
-     * @param exact whether it is in the field's own terms and not a sentence
+     * A labelled piece of information.
+     *
+     * @param kind the name in the text key {@code run.fact.*}
+     * @param verbatim whether the text is technical output rather than a sentence
      */
-    public record Fact(String kind, String text, boolean exact) {}
+    public record Fact(String kind, String text, boolean verbatim) {}
 }

@@ -2,10 +2,10 @@
 package dev.hearth.ui.window;
 
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.text.Texts;
+import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.fx.UiThread;
-import dev.hearth.ui.page.run.FrameRelay;
+import dev.hearth.ui.page.run.FrameBatchRelay;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Objects;
@@ -19,79 +19,79 @@ import javafx.application.Application;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
 
-/** The window. {@link #open} is called once, by the composition root. */
+/** The JavaFX application. The composition root calls {@link #open} once. */
 public final class HearthApplication extends Application {
     private static final double WIDTH = 1280;
     private static final double HEIGHT = 800;
-    private static final double SMALLEST_WIDTH = 1024;
-    private static final double SMALLEST_HEIGHT = 700;
+    private static final double MIN_WIDTH = 1024;
+    private static final double MIN_HEIGHT = 700;
 
-    private static volatile @Nullable Workbenches benches;
-    private static final long CLOSING_SECONDS = 30;
+    private static volatile @Nullable WorkbenchFactory workbenches;
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 30;
 
-    private static volatile Consumer<HearthWindow> first = window -> {};
-    private static volatile Runnable end = () -> {};
+    private static volatile Consumer<MainWindow> startupAction = window -> {};
+    private static volatile Runnable shutdownAction = () -> {};
 
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
-    private final ScheduledExecutorService later = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("later").factory());
-    private @Nullable HearthWindow window;
+    private @Nullable MainWindow window;
 
     /**
      * Opens the window and returns when it is closed.
      *
-     * @param begin what is done first, on the window's thread
+     * @param onStart the first action to run on the FX thread
      * @throws ProblemException NO_DISPLAY
      */
-    public static void open(Workbenches factory, Consumer<HearthWindow> begin) throws ProblemException {
-        benches = factory;
-        first = begin;
-        Pipeline.choose();
+    public static void open(WorkbenchFactory factory, Consumer<MainWindow> onStart) throws ProblemException {
+        workbenches = factory;
+        startupAction = onStart;
+        RenderPipeline.configure();
         try {
             Application.launch(HearthApplication.class);
         } catch (RuntimeException | LinkageError e) {
-            throw NoWindow.because(e);
+            throw ToolkitStartupErrors.translate(e);
         }
-        end.run();
+        shutdownAction.run();
     }
 
     @Override
     public void start(Stage stage) {
-        Workbenches factory = Objects.requireNonNull(benches, "open() sets it");
-        Texts texts = Texts.in(Locale.getDefault());
-        Surroundings around = new Surroundings(
+        WorkbenchFactory factory = Objects.requireNonNull(workbenches, "open() sets it");
+        Texts texts = Texts.forLocale(Locale.getDefault());
+        UiEnvironment environment = new UiEnvironment(
                 texts,
                 UiThread.executor(),
                 background,
-                new Delays(later),
+                new ExecutorDelayScheduler(scheduler),
                 InstantSource.system(),
-                new FrameRelay(),
-                new OwnDesktop(getHostServices(), stage, factory.desktop()));
-        HearthWindow opened = new HearthWindow(factory, around, Theme.ofSystem(), WIDTH, HEIGHT);
-        window = opened;
-        UiThread.whenSystemDarkChanges(dark -> opened.system(dark ? Theme.DARK : Theme.LIGHT));
-        factory.onFault(fault -> UiThread.later(() -> opened.told(fault)));
+                new FrameBatchRelay(),
+                new NativeDesktopIntegration(getHostServices(), stage, factory.desktop()));
+        MainWindow mainWindow = new MainWindow(factory, environment, Theme.ofSystem(), WIDTH, HEIGHT);
+        window = mainWindow;
+        UiThread.onSystemDarkChanged(dark -> mainWindow.setSystemTheme(dark ? Theme.DARK : Theme.LIGHT));
+        factory.onFault(fault -> UiThread.runLater(() -> mainWindow.showProblem(fault)));
         stage.setTitle(texts.get("app.name"));
-        stage.setMinWidth(SMALLEST_WIDTH);
-        stage.setMinHeight(SMALLEST_HEIGHT);
+        stage.setMinWidth(MIN_WIDTH);
+        stage.setMinHeight(MIN_HEIGHT);
         stage.setOnCloseRequest(event -> {
-            if (!opened.mayClose(stage, stage::close)) {
+            if (!mainWindow.mayClose(stage, stage::close)) {
                 event.consume();
             }
         });
-        stage.setScene(opened.scene());
-        Frames.measure(opened.scene());
+        stage.setScene(mainWindow.scene());
+        FrameWaiter.reportStartupTime(mainWindow.scene());
         stage.show();
-        first.accept(opened);
+        startupAction.accept(mainWindow);
     }
 
-    /** The window is gone; what it leaves to be saved is waited for by whoever opened it, not by the toolkit. */
+    /** Starts saving after the window has closed. The caller of {@link #open} waits for that, not the FX thread. */
     @Override
     public void stop() {
-        later.shutdownNow();
+        scheduler.shutdownNow();
         CompletableFuture<Void> closed = window == null ? CompletableFuture.completedFuture(null) : window.close();
-        end = () -> {
-            closed.orTimeout(CLOSING_SECONDS, TimeUnit.SECONDS).join();
+        shutdownAction = () -> {
+            closed.orTimeout(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
             background.shutdownNow();
         };
     }

@@ -3,9 +3,9 @@ package dev.hearth.ui.wizard;
 
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Words;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
 import java.util.Map;
@@ -16,13 +16,13 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.HBox;
 
-/** How far the user is, how many problems this page has, and the buttons that go on and back. */
+/** The wizard's footer, with the progress, the number of problems on the page, and the Back and Next buttons. */
 final class FooterView extends HBox {
-    private static final String CALM = "h-calm";
+    private static final String MUTED_STYLE = "h-calm";
     private final WizardViewModel model;
     private final Texts texts;
     private final ProgressBar progress = new ProgressBar(0);
-    private final Label place = Words.line("", "h-muted");
+    private final Label position = Labels.singleLine("", "h-muted");
     private final ProblemMenu problems;
     private final Button back;
     private final Button next;
@@ -34,47 +34,49 @@ final class FooterView extends HBox {
         setAlignment(Pos.CENTER_LEFT);
         progress.setId("wizard-progress");
         progress.getStyleClass().add(Styles.SMALL);
-        problems = new ProblemMenu(texts, model::lead);
+        problems = new ProblemMenu(texts, model::navigateTo);
         back = Buttons.of("back", Icon.BACK, texts.get("footer.back"), model::back);
         next = Buttons.of("next", Icon.NEXT, texts.get("footer.next"), model::next, Styles.ACCENT);
         next.setContentDisplay(ContentDisplay.RIGHT);
-        getChildren().addAll(progress, place, problems, Words.gap(), back, next);
-        model.currentProperty().addListener((all, was, is) -> refresh());
-        model.toldProperty().addListener((all, was, is) -> refresh());
+        getChildren().addAll(progress, position, problems, Labels.spacer(), back, next);
+        model.currentProperty().addListener((observable, oldValue, newValue) -> refresh());
+        model.visibleProblemsRevisionProperty().addListener((observable, oldValue, newValue) -> refresh());
         for (PageId id : model.pageIds()) {
-            PageLogic page = model.page(id);
-            page.problems().addListener((all, was, is) -> refresh());
-            page.remarks().addListener((all, was, is) -> refresh());
-            page.primaryText().addListener((all, was, is) -> refresh());
-            page.mayGoBack().addListener((all, was, is) -> refresh());
+            PageModel page = model.page(id);
+            page.problems().addListener((observable, oldValue, newValue) -> refresh());
+            page.nonBlockingErrors().addListener((observable, oldValue, newValue) -> refresh());
+            page.primaryText().addListener((observable, oldValue, newValue) -> refresh());
+            page.mayGoBack().addListener((observable, oldValue, newValue) -> refresh());
         }
         refresh();
     }
 
     private void refresh() {
         PageId current = model.currentProperty().get();
-        boolean frame = current != PageId.WELCOME;
-        setVisible(frame);
-        setManaged(frame);
+        boolean shown = current != PageId.WELCOME;
+        setVisible(shown);
+        setManaged(shown);
         List<PageId> ids = model.pageIds();
         int number = ids.indexOf(current);
         int count = ids.size() - 1;
         progress.setProgress(count == 0 ? 0 : (double) number / count);
-        place.setText(
+        position.setText(
                 texts.get("footer.place", Map.of("number", String.valueOf(number), "count", String.valueOf(count))));
-        progress.setAccessibleText(place.getText());
-        PageLogic page = model.currentPage();
-        problems.show(model.told(), page.problems().getValue().isEmpty());
+        progress.setAccessibleText(position.getText());
+        PageModel page = model.currentPage();
+        problems.show(model.visibleProblems(), page.problems().getValue().isEmpty());
         String primary = page.primaryText().getValue();
         next.setText(primary.isEmpty() ? texts.get("footer.next") : primary);
-        Buttons.says(next, current == PageId.REVIEW ? texts.get("help.build") : "");
-        // Enter in a field leads on; from the review on it would build, or leave, where somebody only searches.
+        Buttons.withHelp(next, current == PageId.REVIEW ? texts.get("help.build") : "");
+        // Enter in a field goes to the next page. From Review onwards it would start the build or leave the page when
+        // the user only meant to search.
         next.setDefaultButton(current.compareTo(PageId.REVIEW) < 0);
-        next.setVisible(!primary.equals(PageLogic.HIDDEN));
+        next.setVisible(!primary.equals(PageModel.HIDDEN));
         next.setManaged(next.isVisible());
-        // What cannot be done yet does not call for being done.
-        next.getStyleClass().removeAll(Styles.ACCENT, CALM);
-        next.getStyleClass().add(model.told().stream().anyMatch(Problem::blocks) ? CALM : Styles.ACCENT);
+        // Do not emphasise the button while a problem blocks it.
+        next.getStyleClass().removeAll(Styles.ACCENT, MUTED_STYLE);
+        next.getStyleClass()
+                .add(model.visibleProblems().stream().anyMatch(Problem::isBlocking) ? MUTED_STYLE : Styles.ACCENT);
         back.setDisable(!page.mayGoBack().getValue());
     }
 }

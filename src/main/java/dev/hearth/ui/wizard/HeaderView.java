@@ -3,13 +3,13 @@ package dev.hearth.ui.wizard;
 
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Words;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.draft.Saving;
-import dev.hearth.ui.fx.Hint;
+import dev.hearth.ui.draft.SaveStatus;
 import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.Theme;
 import java.util.Optional;
 import javafx.beans.value.ObservableValue;
@@ -21,51 +21,58 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.layout.HBox;
 
-/** The name of the program and of the cluster, whether this is practice, whether all is saved, and the theme. */
+/**
+ * The wizard's header, with the application and cluster names, the Practice badge, the save status and the theme
+ * button.
+ */
 final class HeaderView extends HBox {
     private final Texts texts;
-    private final Button theme;
+    private final Button themeButton;
 
     HeaderView(
             DraftModel draft,
             Optional<PracticeMenu> practice,
-            ObservableValue<Saving> saved,
+            ObservableValue<SaveStatus> saveStatus,
             Texts texts,
-            Switchboard window) {
+            WindowActions window) {
         this.texts = texts;
         getStyleClass().add("h-header");
         setAlignment(Pos.CENTER_LEFT);
-        Label name = Words.following(draft.draftProperty().map(some -> some.name()), "h-muted", "h-cluster-name");
+        Label name = Labels.bound(draft.draftProperty().map(current -> current.name()), "h-muted", "h-cluster-name");
         getChildren()
                 .addAll(
-                        Icon.HEARTH.picture("h-brand"),
-                        Words.line(texts.get("app.name"), "h-title"),
+                        Icon.HEARTH.create("h-brand"),
+                        Labels.singleLine(texts.get("app.name"), "h-title"),
                         name,
-                        Words.gap());
+                        Labels.spacer());
         practice.ifPresent(getChildren()::add);
-        theme = Buttons.of("theme", Icon.DARK, "", () -> {}, Styles.FLAT);
-        Buttons.says(theme, texts.get("app.theme.hint"));
-        theme.setOnAction(event -> window.wear((Theme) theme.getUserData()));
-        MenuItem preferences = new MenuItem(texts.get("menu.preferences"), Icon.PREFERENCES.picture());
+        themeButton = Buttons.of("theme", Icon.DARK, "", () -> {}, Styles.FLAT);
+        Buttons.withHelp(themeButton, texts.get("app.theme.hint"));
+        themeButton.setOnAction(event -> window.selectTheme((Theme) themeButton.getUserData()));
+        MenuItem preferences = new MenuItem(texts.get("menu.preferences"), Icon.PREFERENCES.create());
         preferences.setId("preferences");
         preferences.setAccelerator(KeyCombination.keyCombination("Shortcut+COMMA"));
-        preferences.setOnAction(event -> window.preferences());
-        MenuButton menu = new MenuButton("", Icon.MORE.picture(), preferences);
+        preferences.setOnAction(event -> window.showPreferences());
+        MenuButton menu = new MenuButton("", Icon.MORE.create(), preferences);
         menu.setId("menu");
         menu.setAccessibleText(texts.get("menu").replace("_", ""));
-        Hint.on(menu, menu.getAccessibleText());
+        LazyTooltip.install(menu, menu.getAccessibleText());
         menu.getStyleClass().addAll(Styles.FLAT, Styles.BUTTON_ICON, Tweaks.NO_ARROW);
         if (practice.isEmpty()) {
-            // What is entered in practice is thrown away.
-            getChildren().add(new SavedSign(saved, texts, window));
+            // Practice input is discarded, so it has no save status.
+            getChildren().add(new SaveIndicator(saveStatus, texts, window));
         }
-        getChildren().addAll(theme, menu);
+        getChildren().addAll(themeButton, menu);
     }
 
-    /** @param now the theme that is on; the button offers the other */
-    void show(Theme now) {
-        theme.setUserData(now.other());
-        theme.setGraphic((now == Theme.LIGHT ? Icon.DARK : Icon.LIGHT).picture());
-        theme.setText(texts.get(now == Theme.LIGHT ? "app.theme.dark" : "app.theme.light"));
+    /**
+     * Updates the theme button.
+     *
+     * @param currentTheme the active theme; the button offers the other one
+     */
+    void showTheme(Theme currentTheme) {
+        themeButton.setUserData(currentTheme.other());
+        themeButton.setGraphic((currentTheme == Theme.LIGHT ? Icon.DARK : Icon.LIGHT).create());
+        themeButton.setText(texts.get(currentTheme == Theme.LIGHT ? "app.theme.dark" : "app.theme.light"));
     }
 }

@@ -1,17 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
-import dev.hearth.text.Texts;
+import dev.hearth.i18n.Texts;
 import dev.hearth.ui.Workbench;
 import dev.hearth.ui.draft.DraftModel;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 
 /**
- * What every page is given.
+ * The dependencies that every page receives.
  *
- * @param ui runs on the window's thread
- * @param background may block
+ * @param ui runs tasks on the FX thread
+ * @param background runs tasks that may block
  */
 public record PageContext(
-        Workbench bench, DraftModel draft, Texts texts, Executor ui, Executor background, InstantSource clock) {}
+        Workbench workbench, DraftModel draft, Texts texts, Executor ui, Executor background, InstantSource clock) {}

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.problem.FieldPath;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The pages in their order. */
+/** The wizard's pages, in order. */
 public enum PageId {
     WELCOME,
     NETWORK,
@@ -18,13 +18,13 @@ public enum PageId {
     DONE,
     CLUSTER;
 
-    /** As in text keys ({@code page.<id>.title}) and ids of controls. */
+    /** Returns the id used in text keys ({@code page.<id>.title}) and control ids. */
     public String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The page with that field; empty for what only a plan file has. */
-    public static Optional<PageId> of(Field field) {
+    /** Returns the page that has a field, or empty for a field that exists only in plan files. */
+    public static Optional<PageId> of(FieldPath field) {
         return switch (field.path().replaceAll("[.\\[].*", "")) {
             case "name", "network" -> Optional.of(NETWORK);
             case "nodes", "ssh", "checks" -> Optional.of(NODES);

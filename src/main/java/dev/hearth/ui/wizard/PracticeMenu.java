@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.fx.Icon;
 import java.util.Map;
 import java.util.Optional;
@@ -11,45 +11,47 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
 /**
- * The sign that this is practice, and what can be done there alone. Says how many things go wrong, so that nobody
- * forgets one.
+ * The Practice badge and its menu of Practice-only actions. It shows the number of active faults, so that none is
+ * forgotten.
  */
 final class PracticeMenu extends MenuButton {
-    private final Story story;
+    private final PracticeGuide guide;
     private final Texts texts;
 
-    PracticeMenu(Story story, Optional<PaceMenu> pace, Texts texts, Switchboard window) {
-        this.story = story;
+    PracticeMenu(PracticeGuide guide, Optional<SimulationSpeedMenu> speedMenu, Texts texts, WindowActions window) {
+        this.guide = guide;
         this.texts = texts;
         setId("practice");
         setMnemonicParsing(true);
-        Buttons.says(this, texts.get("practice.hint"));
+        Buttons.withHelp(this, texts.get("practice.hint"));
         getStyleClass().add("h-badge");
-        getItems().add(new MishapMenu(story, texts, "mishaps").menu());
-        pace.ifPresent(some -> getItems().add(some.menu("pace")));
+        getItems().add(new FaultMenu(guide, texts, "mishaps").menu());
+        speedMenu.ifPresent(menu -> getItems().add(menu.menu("pace")));
         getItems()
                 .addAll(
                         new SeparatorMenuItem(),
-                        item("anew", Icon.RETRY, window::practise),
+                        item("anew", Icon.RETRY, window::startPractice),
                         item("leave", Icon.BACK, window::leavePractice));
-        story.toldProperty().subscribe(this::tell);
-        tell();
+        guide.stateProperty().subscribe(this::updateBadge);
+        updateBadge();
     }
 
     private MenuItem item(String id, Icon icon, Runnable action) {
-        MenuItem item = new MenuItem(texts.get("practice." + id), icon.picture());
+        MenuItem item = new MenuItem(texts.get("practice." + id), icon.create());
         item.setId("practice-" + id);
         item.setOnAction(event -> action.run());
         return item;
     }
 
-    private void tell() {
-        long on = story.wrong();
+    private void updateBadge() {
+        long activeFaults = guide.activeFaultCount();
         setText(
-                on == 0
+                activeFaults == 0
                         ? texts.get("practice")
-                        : texts.get(on == 1 ? "practice.one" : "practice.many", Map.of("count", String.valueOf(on))));
+                        : texts.get(
+                                activeFaults == 1 ? "practice.one" : "practice.many",
+                                Map.of("count", String.valueOf(activeFaults))));
         setAccessibleText(getText().replace("_", ""));
-        setGraphic(on == 0 ? Icon.PRACTICE.picture() : Icon.WARNING.picture("h-warn"));
+        setGraphic(activeFaults == 0 ? Icon.PRACTICE.create() : Icon.WARNING.create("h-warn"));
     }
 }

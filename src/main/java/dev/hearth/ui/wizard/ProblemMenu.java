@@ -4,9 +4,9 @@ package dev.hearth.ui.wizard;
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.text.ProblemText;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.ProblemRow;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +16,15 @@ import javafx.geometry.Side;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 
-/** How many problems a page has, and on request each of them, which leads to its field. */
+/** Shows the number of problems on a page and lists them in a menu. Each item leads to its field. */
 final class ProblemMenu extends MenuButton {
     private final Texts texts;
-    private final Consumer<Problem> lead;
+    private final Consumer<Problem> onSelected;
     private List<Problem> shown = List.of();
 
-    ProblemMenu(Texts texts, Consumer<Problem> lead) {
+    ProblemMenu(Texts texts, Consumer<Problem> onSelected) {
         this.texts = texts;
-        this.lead = lead;
+        this.onSelected = onSelected;
         setId("problem-count");
         setPopupSide(Side.TOP);
         setMinWidth(USE_PREF_SIZE);
@@ -33,44 +33,51 @@ final class ProblemMenu extends MenuButton {
         setAccessibleHelp(texts.get("help.problem-count"));
     }
 
-    /** @param complete whether nothing is missing either */
-    void show(List<Problem> found, boolean complete) {
-        boolean blocking = found.stream().anyMatch(Problem::blocks);
+    /**
+     * Updates the menu.
+     *
+     * @param complete whether no input is missing either
+     */
+    void show(List<Problem> problems, boolean complete) {
+        boolean blocking = problems.stream().anyMatch(Problem::isBlocking);
         setText(
-                found.isEmpty()
+                problems.isEmpty()
                         ? texts.get(complete ? "footer.problems.none" : "footer.problems.open")
-                        : found.size() == 1
+                        : problems.size() == 1
                                 ? texts.get("footer.problems.one")
-                                : texts.get("footer.problems.many", Map.of("count", String.valueOf(found.size()))));
-        String style = found.isEmpty() ? "h-muted" : blocking ? "h-failed" : "h-warn";
+                                : texts.get("footer.problems.many", Map.of("count", String.valueOf(problems.size()))));
+        String style = problems.isEmpty() ? "h-muted" : blocking ? "h-failed" : "h-warn";
         getStyleClass().removeAll("h-muted", "h-failed", "h-warn");
         getStyleClass().add(style);
-        setGraphic(found.isEmpty() ? null : (blocking ? Icon.ERROR : Icon.WARNING).picture(style));
-        setDisable(found.isEmpty());
-        if (!found.equals(shown)) {
-            shown = List.copyOf(found);
-            List<ProblemText> words = found.stream()
+        setGraphic(problems.isEmpty() ? null : (blocking ? Icon.ERROR : Icon.WARNING).create(style));
+        setDisable(problems.isEmpty());
+        if (!problems.equals(shown)) {
+            shown = List.copyOf(problems);
+            List<ProblemText> problemTexts = problems.stream()
                     .map(problem -> ProblemText.of(problem, texts))
                     .toList();
             getItems()
-                    .setAll(IntStream.range(0, found.size())
-                            .mapToObj(at -> item(found.get(at), words.get(at), words))
+                    .setAll(IntStream.range(0, problems.size())
+                            .mapToObj(index -> item(problems.get(index), problemTexts.get(index), problemTexts))
                             .toList());
         }
     }
 
-    /** By its title, or by what was found where that says nothing of its own: each empty field is called the same. */
-    private MenuItem item(Problem problem, ProblemText words, List<ProblemText> all) {
-        boolean own = problem.code() != ProblemCode.FIELD_EMPTY
+    /**
+     * Labels an item with the problem's title, or with what was found if the title is ambiguous. All empty fields, for
+     * example, have the same title.
+     */
+    private MenuItem item(Problem problem, ProblemText text, List<ProblemText> all) {
+        boolean titleIsDistinct = problem.code() != ProblemCode.FIELD_EMPTY
                 && all.stream()
-                                .filter(other -> other.title().equals(words.title()))
+                                .filter(other -> other.title().equals(text.title()))
                                 .count()
                         == 1;
         MenuItem item = new MenuItem(
-                own ? words.title() : words.found(),
-                ProblemRow.icon(problem.severity()).picture(ProblemRow.style(problem.severity())));
+                titleIsDistinct ? text.title() : text.found(),
+                ProblemRow.icon(problem.severity()).create(ProblemRow.styleClass(problem.severity())));
         item.setMnemonicParsing(false);
-        item.setOnAction(event -> lead.accept(problem));
+        item.setOnAction(event -> onSelected.accept(problem));
         return item;
     }
 }

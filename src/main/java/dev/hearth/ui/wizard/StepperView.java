@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Column;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.CachingVBox;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -11,18 +11,22 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** The list of steps at the left; those that were reached can be clicked. */
-final class StepperView extends Column {
-    /** Height, in pixels, below which steps move together to make room for what is under them. */
-    private static final double ENOUGH = 660;
+/** The step list on the left. Pages that have been reached are clickable. */
+final class StepperView extends CachingVBox {
+    /** The height in pixels below which the steps move closer together to make space for the guide. */
+    private static final double COMPACT_BELOW_HEIGHT = 660;
 
-    private static final PseudoClass CLOSE = PseudoClass.getPseudoClass("close");
+    private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("close");
 
     private final WizardViewModel model;
-    private final Map<PageId, StepItem> items = new EnumMap<>(PageId.class);
+    private final Map<PageId, StepperItem> items = new EnumMap<>(PageId.class);
 
-    /** @param story of practice, under the steps */
-    StepperView(WizardViewModel model, Texts texts, Optional<? extends Region> story) {
+    /**
+     * Creates the list.
+     *
+     * @param guide the Practice guide, shown below the steps
+     */
+    StepperView(WizardViewModel model, Texts texts, Optional<? extends Region> guide) {
         this.model = model;
         getStyleClass().add("h-stepper");
         setId("stepper");
@@ -30,26 +34,27 @@ final class StepperView extends Column {
         int number = 1;
         for (PageId id : model.pageIds()) {
             if (id != PageId.WELCOME) {
-                StepItem item = new StepItem(id, number++, texts);
-                item.setOnAction(event -> model.go(id));
+                StepperItem item = new StepperItem(id, number++, texts);
+                item.setOnAction(event -> model.goToReached(id));
                 items.put(id, item);
-                model.stateOf(id).addListener((all, was, is) -> refresh());
-                model.page(id).summary().addListener((all, was, is) -> refresh());
+                model.stateOf(id).addListener((observable, oldValue, newValue) -> refresh());
+                model.page(id).summary().addListener((observable, oldValue, newValue) -> refresh());
                 getChildren().add(item);
             }
         }
-        story.ifPresent(this::add);
-        model.currentProperty().addListener((all, was, is) -> refresh());
+        guide.ifPresent(this::addGuide);
+        model.currentProperty().addListener((observable, oldValue, newValue) -> refresh());
         refresh();
     }
 
-    private void add(Region story) {
-        Region gap = new Region();
-        VBox.setVgrow(gap, Priority.ALWAYS);
-        story.setMinHeight(USE_PREF_SIZE);
-        heightProperty().subscribe(height -> pseudoClassStateChanged(CLOSE, height.doubleValue() < ENOUGH));
-        getChildren().addAll(gap, story);
-        // Or a low window would be as high as steps that are far apart want, and they would never move.
+    private void addGuide(Region guide) {
+        Region spacer = new Region();
+        VBox.setVgrow(spacer, Priority.ALWAYS);
+        guide.setMinHeight(USE_PREF_SIZE);
+        heightProperty()
+                .subscribe(height -> pseudoClassStateChanged(COMPACT, height.doubleValue() < COMPACT_BELOW_HEIGHT));
+        getChildren().addAll(spacer, guide);
+        // Otherwise the normal spacing would set the minimum height, and a short window would never become compact.
         setMinHeight(0);
     }
 
@@ -57,7 +62,9 @@ final class StepperView extends Column {
         items.forEach((id, item) -> item.show(
                 model.stateOf(id).get(),
                 id == model.currentProperty().get(),
-                model.reached(id) && model.wanted(id),
-                model.reached(id) && model.wanted(id) ? model.page(id).summary().getValue() : ""));
+                model.isReached(id) && model.isApplicable(id),
+                model.isReached(id) && model.isApplicable(id)
+                        ? model.page(id).summary().getValue()
+                        : ""));
     }
 }

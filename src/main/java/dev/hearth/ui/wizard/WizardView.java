@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
-import dev.hearth.domain.problem.Field;
-import dev.hearth.text.Texts;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.i18n.Texts;
 import dev.hearth.ui.Workbench;
-import dev.hearth.ui.component.InSight;
+import dev.hearth.ui.control.ScrollIntoView;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.draft.Saving;
+import dev.hearth.ui.draft.SaveStatus;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.fx.UiThread;
 import java.util.EnumMap;
@@ -21,55 +21,60 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
 
-/** The frame: header, list of steps, page, footer. */
+/** The wizard's frame, with the header, the step list, the current page and the footer. */
 public final class WizardView extends BorderPane {
-    private final Map<PageId, Page> pages = new EnumMap<>(PageId.class);
+    private final Map<PageId, WizardPage> pages = new EnumMap<>(PageId.class);
     private final WizardViewModel model;
     private final HeaderView header;
-    private final StackPane area = new StackPane();
-    /** Of each page that was made, how many controls had never been drawn then. */
-    private final Map<PageId, Integer> made = new EnumMap<>(PageId.class);
+    private final StackPane pageArea = new StackPane();
+    /** For each preloaded page, the number of controls that were still unrendered afterwards. */
+    private final Map<PageId, Integer> unrenderedAfterPreload = new EnumMap<>(PageId.class);
 
-    private final Set<PageId> begun = EnumSet.noneOf(PageId.class);
-    private @Nullable Pieces pieces;
+    private final Set<PageId> viewCreated = EnumSet.noneOf(PageId.class);
+    private @Nullable IncrementalPageRenderer renderer;
     /** Whether no page is shown yet. */
-    private boolean coming;
+    private boolean showingIncrementally;
 
     /**
-     * @param bench whether this is practice, and what can be made to go wrong then
-     * @param saved what keeps the draft from being saved; null until something was to be saved
-     * @param window what the header leads to
+     * Creates the frame.
+     *
+     * @param workbench tells whether this is Practice mode and which faults can be injected
+     * @param saveStatus the save status, which is null until the first save attempt
+     * @param window the actions of the header
      */
     public WizardView(
             WizardViewModel model,
-            List<? extends Page> all,
+            List<? extends WizardPage> wizardPages,
             DraftModel draft,
-            Workbench bench,
-            ObservableValue<Saving> saved,
+            Workbench workbench,
+            ObservableValue<SaveStatus> saveStatus,
             Texts texts,
-            Switchboard window) {
+            WindowActions window) {
         this.model = model;
-        all.forEach(page -> pages.put(page.logic().id(), page));
-        Story story = new Story(bench.mishaps(), draft, model);
-        Optional<PaceMenu> pace = bench.pace().map(some -> new PaceMenu(some, texts));
+        wizardPages.forEach(page -> pages.put(page.pageModel().id(), page));
+        PracticeGuide guide = new PracticeGuide(workbench.faults(), draft, model);
+        Optional<SimulationSpeedMenu> speedMenu =
+                workbench.simulationSpeed().map(speed -> new SimulationSpeedMenu(speed, texts));
         header = new HeaderView(
                 draft,
-                bench.practice() ? Optional.of(new PracticeMenu(story, pace, texts, window)) : Optional.empty(),
-                saved,
+                workbench.isPractice()
+                        ? Optional.of(new PracticeMenu(guide, speedMenu, texts, window))
+                        : Optional.empty(),
+                saveStatus,
                 texts,
                 window);
-        area.getStyleClass().add("h-page");
+        pageArea.getStyleClass().add("h-page");
         setTop(header);
         setLeft(new StepperView(
                 model,
                 texts,
-                bench.practice()
-                        ? Optional.of(new StoryView(story, pace, texts, window::practise))
+                workbench.isPractice()
+                        ? Optional.of(new PracticeGuideView(guide, speedMenu, texts, window::startPractice))
                         : Optional.empty()));
-        setCenter(area);
+        setCenter(pageArea);
         setBottom(new FooterView(model, texts));
-        model.currentProperty().addListener((now, was, is) -> {
-            if (!coming || area.getScene() != null) {
+        model.currentProperty().addListener((observable, oldValue, newValue) -> {
+            if (!showingIncrementally || pageArea.getScene() != null) {
                 show(true);
             }
         });
@@ -83,103 +88,107 @@ public final class WizardView extends BorderPane {
         show(false);
     }
 
-    /** Says which theme is on, so that the header offers the other. */
+    /** Tells the header which theme is active, so that it offers the other one. */
     public void show(Theme theme) {
-        header.show(theme);
+        header.showTheme(theme);
     }
 
-    /** Puts the focus where work on this page begins. */
+    /** Focuses the control where work on the current page begins. */
     public void focusFirst() {
-        // A page that was never shown has no skins yet, and what is inside them cannot have the focus.
-        area.applyCss();
+        // A page that has never been shown has no skins yet, and nodes inside skins cannot take the focus.
+        pageArea.applyCss();
         page().focusFirst();
     }
 
-    /** Puts the focus on that field of the page that is shown. */
-    public void focus(Field field) {
-        area.applyCss();
-        area.layout();
+    /** Focuses a field of the current page. */
+    public void focus(FieldPath field) {
+        pageArea.applyCss();
+        pageArea.layout();
         page().focus(field);
-        InSight.focused(this);
+        ScrollIntoView.revealFocusOwner(this);
     }
 
     /**
-     * Shows a page of which nothing was drawn yet, as soon as all of it is: at once it would keep the window from
-     * answering. Whoever goes to another page meanwhile is there at once. Outside a window it begins when it is called
-     * once more, inside: with the page that is chosen by then.
+     * Renders the current page in chunks and shows it when it is complete, because rendering it at once would block the
+     * UI. Navigating to another page in the meantime shows that page immediately. Outside a window nothing is rendered
+     * until this is called again inside one, for the page that is current by then.
      */
-    public void comeUp() {
-        coming = true;
-        area.getChildren().clear();
-        comeOn();
+    public void showIncrementally() {
+        showingIncrementally = true;
+        pageArea.getChildren().clear();
+        scheduleNextChunk();
     }
 
-    private void comeOn() {
-        UiThread.later(() -> {
-            if (coming && prepare().isPresent()) {
-                comeOn();
+    private void scheduleNextChunk() {
+        UiThread.runLater(() -> {
+            if (showingIncrementally && preloadNextChunk().isPresent()) {
+                scheduleNextChunk();
             }
         });
     }
 
     /**
-     * Makes a piece of this page while it comes up, then of the first one after it that was not made yet, or that got
-     * new parts since, so that it is there at once when it is asked for.
+     * Renders one chunk: of the current page if that is not shown yet, otherwise of the first later page that is
+     * unrendered or has new controls, so that it appears instantly when requested.
      *
-     * @return of which page; empty when nothing is left to be made
+     * @return the page that was worked on, or empty if nothing is left
      */
-    public Optional<PageId> prepare() {
-        if (area.getScene() == null) {
-            // Practice is shown in its place: nothing is styled outside a window.
+    public Optional<PageId> preloadNextChunk() {
+        if (pageArea.getScene() == null) {
+            // A Practice session is shown instead, and nothing can be styled outside a window.
             return Optional.empty();
         }
-        if (pieces == null) {
-            Optional<PageId> next = coming
+        if (renderer == null) {
+            Optional<PageId> next = showingIncrementally
                     ? Optional.of(model.currentProperty().get())
-                    : model.ahead().stream().filter(this::unmade).findFirst();
-            // Some pages take a while to be made, before the first piece is drawn.
-            next.filter(id -> !begun.add(id)).ifPresent(id -> pieces = new Pieces(area, page(id)));
+                    : model.remainingPages().stream().filter(this::needsPreload).findFirst();
+            // Creating a view can be slow, so it is a separate step before the first chunk.
+            next.filter(id -> !viewCreated.add(id))
+                    .ifPresent(id -> renderer = new IncrementalPageRenderer(pageArea, page(id)));
             next.ifPresent(id -> page(id).view());
             return next;
         }
-        PageId id = pieces.of();
-        if (!pieces.next()) {
-            if (coming) {
+        PageId id = renderer.pageId();
+        if (!renderer.renderNextChunk()) {
+            if (showingIncrementally) {
                 show(true);
             } else {
-                end(pieces);
+                finishRendering(renderer);
             }
         }
         return Optional.of(id);
     }
 
-    private boolean unmade(PageId id) {
-        return !made.containsKey(id) || Pieces.undrawn(page(id).view()) > made.get(id);
+    private boolean needsPreload(PageId id) {
+        return !unrenderedAfterPreload.containsKey(id)
+                || IncrementalPageRenderer.countUnrendered(page(id).view()) > unrenderedAfterPreload.get(id);
     }
 
-    private void end(Pieces ended) {
-        pieces = null;
-        ended.end();
-        made.put(ended.of(), Pieces.undrawn(page(ended.of()).view()));
+    private void finishRendering(IncrementalPageRenderer finished) {
+        renderer = null;
+        finished.finish();
+        unrenderedAfterPreload.put(
+                finished.pageId(),
+                IncrementalPageRenderer.countUnrendered(page(finished.pageId()).view()));
     }
 
     private void show(boolean focus) {
-        if (pieces != null) {
-            end(pieces);
+        if (renderer != null) {
+            finishRendering(renderer);
         }
-        coming = false;
-        made.put(model.currentProperty().get(), 0);
-        area.getChildren().setAll(page().view());
+        showingIncrementally = false;
+        unrenderedAfterPreload.put(model.currentProperty().get(), 0);
+        pageArea.getChildren().setAll(page().view());
         if (focus) {
             focusFirst();
         }
     }
 
-    private Page page() {
+    private WizardPage page() {
         return page(model.currentProperty().get());
     }
 
-    private Page page(PageId id) {
+    private WizardPage page(PageId id) {
         return Objects.requireNonNull(pages.get(id));
     }
 }

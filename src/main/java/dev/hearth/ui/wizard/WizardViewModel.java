@@ -5,7 +5,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.Severity;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.draft.Withheld;
+import dev.hearth.ui.draft.MissingInput;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -22,69 +22,71 @@ import javafx.beans.property.ReadOnlyIntegerWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/** Where the user is, how each page stands, and what going on means. */
+/** Holds the current page and the status of each page, and handles navigation. */
 public final class WizardViewModel {
     private final DraftModel draft;
-    private final Map<PageId, PageLogic> pages = new EnumMap<>(PageId.class);
-    private final Map<PageId, ReadOnlyObjectWrapper<StepState>> states = new EnumMap<>(PageId.class);
-    /** What a page rested on when the user last saw it; its keys are the pages that were reached. */
-    private final Map<PageId, Object> seen = new EnumMap<>(PageId.class);
+    private final Map<PageId, PageModel> pages = new EnumMap<>(PageId.class);
+    private final Map<PageId, ReadOnlyObjectWrapper<PageStatus>> states = new EnumMap<>(PageId.class);
+    /** The upstream inputs of each page when the user last saw it. The keys are the pages that have been reached. */
+    private final Map<PageId, Object> visitedInputs = new EnumMap<>(PageId.class);
 
     private final ReadOnlyObjectWrapper<PageId> current = new ReadOnlyObjectWrapper<>(PageId.WELCOME);
+    /** The pages on which the user has tried and failed to continue. Missing input counts as a problem there. */
+    private final Set<PageId> attempted = EnumSet.noneOf(PageId.class);
+
+    private final ReadOnlyIntegerWrapper revision = new ReadOnlyIntegerWrapper();
+    private boolean reopened;
+    private Consumer<Problem> focusListener = problem -> {};
+
     /**
-     * Pages on which the user wanted to go on and could not: from then on what is missing there counts as a problem.
+     * Creates the view model.
+     *
+     * @param pageModels the models of all pages; the first is shown initially
      */
-    private final Set<PageId> tried = EnumSet.noneOf(PageId.class);
-
-    private final ReadOnlyIntegerWrapper judged = new ReadOnlyIntegerWrapper();
-    private boolean standing;
-    private Consumer<Problem> focus = problem -> {};
-
-    /** @param logics of the pages that there are, the first one is shown first */
-    public WizardViewModel(DraftModel draft, List<? extends PageLogic> logics) {
+    public WizardViewModel(DraftModel draft, List<? extends PageModel> pageModels) {
         this.draft = draft;
-        for (PageLogic logic : logics) {
-            pages.put(logic.id(), logic);
-            states.put(logic.id(), new ReadOnlyObjectWrapper<>(StepState.EMPTY));
-            logic.problems().addListener((all, was, is) -> judge());
-            logic.wanted().addListener((all, was, is) -> judge());
+        for (PageModel pageModel : pageModels) {
+            pages.put(pageModel.id(), pageModel);
+            states.put(pageModel.id(), new ReadOnlyObjectWrapper<>(PageStatus.EMPTY));
+            pageModel.problems().addListener((observable, oldValue, newValue) -> recomputeStates());
+            pageModel.applicable().addListener((observable, oldValue, newValue) -> recomputeStates());
         }
-        draft.draftProperty().addListener((all, was, is) -> judge());
-        show(logics.getFirst().id());
+        draft.draftProperty().addListener((observable, oldValue, newValue) -> recomputeStates());
+        show(pageModels.getFirst().id());
     }
 
-    /** @param request hears which problem the focus goes to when the user wanted to go on and could not */
-    public void onFocusRequest(Consumer<Problem> request) {
-        focus = request;
+    /** Sets the listener that receives the problem to focus when the user cannot continue. */
+    public void onFocusRequest(Consumer<Problem> listener) {
+        focusListener = listener;
     }
 
     public ReadOnlyObjectProperty<PageId> currentProperty() {
         return current.getReadOnlyProperty();
     }
 
-    public PageLogic currentPage() {
+    public PageModel currentPage() {
         return page(current.get());
     }
 
     /**
-     * Problems of the page that is shown that can be told by now: that nothing was entered yet is none, and an overlap
-     * is one.
+     * Returns the current page's problems that should be displayed. Missing input is hidden until the user tries to
+     * continue, and an address conflict is listed once.
      */
-    public List<Problem> told() {
-        List<Problem> found = currentPage().problems().getValue();
-        Set<Object> subjects = new HashSet<>();
+    public List<Problem> visibleProblems() {
+        List<Problem> pageProblems = currentPage().problems().getValue();
+        Set<Object> keys = new HashSet<>();
         return Stream.concat(
-                        found.stream()
-                                .filter(problem -> tried.contains(current.get()) || !unsaid(problem))
-                                .filter(problem -> subjects.add(subject(problem))),
-                        currentPage().remarks().getValue().stream()
-                                .filter(remark -> found.stream()
-                                        .noneMatch(problem -> Objects.equals(problem.field(), remark.field()))))
+                        pageProblems.stream()
+                                .filter(problem -> attempted.contains(current.get()) || !isHiddenUntilAttempt(problem))
+                                .filter(problem -> keys.add(deduplicationKey(problem))),
+                        currentPage().nonBlockingErrors().getValue().stream()
+                                .filter(error -> pageProblems.stream()
+                                        .noneMatch(problem -> Objects.equals(problem.field(), error.field()))))
                 .toList();
     }
 
-    /** Two owners of one address are told at the fields of both. */
-    private static Object subject(Problem problem) {
+    /** An address conflict is reported at the fields of both owners, so both reports get the same key. */
+    private static Object deduplicationKey(Problem problem) {
         return problem.code() == ProblemCode.ADDRESS_CONFLICT
                 ? new HashSet<>(Arrays.asList(
                         problem.args().get("owner"),
@@ -94,20 +96,21 @@ public final class WizardViewModel {
     }
 
     /**
-     * Where its copy is kept is asked once more by Review, where it counts; and a secret that is missing there was
-     * missed by a look.
+     * Returns whether a problem is hidden until the user tries to continue. The location of the kit's copy is asked for
+     * again on Review, where it matters. A missing secret is shown on Review, because the dry run needed it.
      */
-    private boolean unsaid(Problem problem) {
-        return (Withheld.empty(problem) && !(current.get() == PageId.REVIEW && Withheld.secret(problem)))
+    private boolean isHiddenUntilAttempt(Problem problem) {
+        return (MissingInput.isMissingInput(problem)
+                        && !(current.get() == PageId.REVIEW && MissingInput.isMissingSecret(problem)))
                 || (problem.code() == ProblemCode.KIT_KEPT_NOWHERE && current.get() == PageId.RECOVERY);
     }
 
-    /** Changes whenever {@link #told} may be another without a problem being another. */
-    public ReadOnlyIntegerProperty toldProperty() {
-        return judged.getReadOnlyProperty();
+    /** Changes whenever {@link #visibleProblems} may have changed although the page's problems have not. */
+    public ReadOnlyIntegerProperty visibleProblemsRevisionProperty() {
+        return revision.getReadOnlyProperty();
     }
 
-    public ReadOnlyObjectProperty<StepState> stateOf(PageId id) {
+    public ReadOnlyObjectProperty<PageStatus> stateOf(PageId id) {
         return Objects.requireNonNull(states.get(id)).getReadOnlyProperty();
     }
 
@@ -115,53 +118,57 @@ public final class WizardViewModel {
         return List.copyOf(pages.keySet());
     }
 
-    public PageLogic page(PageId id) {
+    public PageModel page(PageId id) {
         return Objects.requireNonNull(pages.get(id), id::id);
     }
 
-    public boolean reached(PageId id) {
-        return seen.containsKey(id);
+    public boolean isReached(PageId id) {
+        return visitedInputs.containsKey(id);
     }
 
-    /** Whether the way leads through this page now. */
-    public boolean wanted(PageId id) {
-        return page(id).wanted().getValue();
+    /** Returns whether the page is currently part of the flow. */
+    public boolean isApplicable(PageId id) {
+        return page(id).applicable().getValue();
     }
 
-    /** Goes on, or moves the focus to what keeps the user from it. */
+    /** Goes to the next page, or focuses the problem that prevents it. */
     public void next() {
         Optional<Problem> blocking = currentPage().problems().getValue().stream()
-                .filter(Problem::blocks)
+                .filter(Problem::isBlocking)
                 .findFirst();
         if (blocking.isPresent()) {
-            lead(blocking.get());
-        } else if (currentPage().primary()) {
+            navigateTo(blocking.get());
+        } else if (currentPage().onPrimaryAction()) {
             advance();
         }
     }
 
-    /** To the field that the problem is about, on this page or on one that was reached. */
-    public void lead(Problem problem) {
+    /** Focuses the field of a problem, on this page or on one that has been reached. */
+    public void navigateTo(Problem problem) {
         Optional.ofNullable(problem.field())
                 .flatMap(PageId::of)
                 .filter(id -> pages.containsKey(id) && id != current.get())
-                .ifPresent(this::go);
-        tried.add(current.get());
+                .ifPresent(this::goToReached);
+        attempted.add(current.get());
         currentPage().showProblems();
-        judged.set(judged.get() + 1);
-        focus.accept(problem);
+        revision.set(revision.get() + 1);
+        focusListener.accept(problem);
     }
 
-    /** To the page after this one: for pages that finish by themselves. */
+    /** Goes to the next page unconditionally, for pages that finish on their own. */
     public void advance() {
-        ahead().stream().findFirst().ifPresent(this::show);
+        remainingPages().stream().findFirst().ifPresent(this::show);
     }
 
-    /** To the last page before this one that was reached: who opened a finished cluster has seen no run. */
+    /**
+     * Goes to the nearest earlier page that has been reached. A reopened cluster, for example, has not reached the Run
+     * page.
+     */
     public void back() {
         if (currentPage().mayGoBack().getValue()) {
             List<PageId> before = pageIds().subList(0, pageIds().indexOf(current.get())).stream()
-                    .filter(id -> wanted(id) && (reached(id) || id == pageIds().getFirst()))
+                    .filter(id -> isApplicable(id)
+                            && (isReached(id) || id == pageIds().getFirst()))
                     .toList();
             if (!before.isEmpty()) {
                 show(before.getLast());
@@ -169,125 +176,125 @@ public final class WizardViewModel {
         }
     }
 
-    /** To a page that was reached already; nothing happens for others, and while this page holds the user. */
-    public void go(PageId id) {
-        if (reached(id) && wanted(id) && currentPage().mayGoBack().getValue()) {
+    /** Goes to a page that has been reached. Does nothing for other pages, or while the current page cannot be left. */
+    public void goToReached(PageId id) {
+        if (isReached(id) && isApplicable(id) && currentPage().mayGoBack().getValue()) {
             show(id);
         }
     }
 
-    /** To a page that something leads to by itself, reached before or not. */
-    public void lead(PageId id) {
+    /** Goes to a page programmatically, whether or not it has been reached. */
+    public void navigateTo(PageId id) {
         show(id);
     }
 
-    /** To a page ahead, as if the user had gone through those before it. */
+    /** Goes to a later page and marks those before it as reached. */
     void skipTo(PageId id) {
         pageIds().stream()
                 .takeWhile(before -> before != id)
-                .filter(before -> wanted(before) && !reached(before))
-                .forEach(before -> seen.put(before, page(before).basis(draft.get())));
+                .filter(before -> isApplicable(before) && !isReached(before))
+                .forEach(before -> visitedInputs.put(before, page(before).upstreamInputs(draft.get())));
         show(id);
     }
 
-    /** Forgets which pages were reached, because another cluster was opened, and shows the first step. */
+    /** Clears the reached pages because another cluster was opened, and shows the given page. */
     public void restart(PageId id) {
         leave();
-        seen.clear();
-        tried.clear();
-        standing = false;
+        visitedInputs.clear();
+        attempted.clear();
+        reopened = false;
         show(id);
     }
 
     /**
-     * Opens what was begun at the first page that asks for something, with those before it reached. The nodes do so
-     * each time: what was found there is of another day.
+     * Opens a saved draft on the first page that needs input, and marks earlier pages as reached. The Nodes page always
+     * needs input, because its check results are out of date.
      */
-    public void carryOn() {
-        List<PageId> way = pageIds().stream()
-                .filter(id -> id != PageId.WELCOME && wanted(id))
+    public void resumeDraft() {
+        List<PageId> applicablePages = pageIds().stream()
+                .filter(id -> id != PageId.WELCOME && isApplicable(id))
                 .toList();
-        PageId open = way.stream()
+        PageId target = applicablePages.stream()
                 .filter(id -> id == PageId.NODES
-                        || page(id).problems().getValue().stream().anyMatch(Problem::blocks))
+                        || page(id).problems().getValue().stream().anyMatch(Problem::isBlocking))
                 .findFirst()
-                .orElse(way.getFirst());
-        reopen(way.subList(0, way.indexOf(open)), open);
-        standing = false;
-        judge();
+                .orElse(applicablePages.getFirst());
+        reopen(applicablePages.subList(0, applicablePages.indexOf(target)), target);
+        reopened = false;
+        recomputeStates();
     }
 
-    /** Opens what was gone through before: all these pages count as reached. */
+    /** Opens a cluster whose pages were completed earlier, and marks the given pages as reached. */
     public void reopen(List<PageId> before, PageId id) {
-        seen.clear();
-        tried.clear();
-        standing = true;
-        before.forEach(page -> seen.put(page, page(page).basis(draft.get())));
+        visitedInputs.clear();
+        attempted.clear();
+        reopened = true;
+        before.forEach(page -> visitedInputs.put(page, page(page).upstreamInputs(draft.get())));
         show(id);
     }
 
-    /** To the first page with something that is missing or wrong; those before it count as reached. */
-    public void question() {
+    /** Goes to the first page with a blocking problem, and marks earlier pages as reached. */
+    public void openFirstIncompletePage() {
         pageIds().stream()
-                .filter(id ->
-                        wanted(id) && page(id).problems().getValue().stream().anyMatch(Problem::blocks))
+                .filter(id -> isApplicable(id)
+                        && page(id).problems().getValue().stream().anyMatch(Problem::isBlocking))
                 .findFirst()
                 .ifPresent(id -> reopen(pageIds().subList(0, pageIds().indexOf(id)), id));
     }
 
-    /** The window closes, or shows something else in place of all this. */
+    /** Called when the window closes or shows another session. */
     public void leave() {
-        currentPage().left();
+        currentPage().onLeave();
     }
 
-    /** It is shown again. */
+    /** Called when the wizard is shown again. */
     public void resume() {
-        currentPage().entered();
+        currentPage().onEnter();
     }
 
     private void show(PageId id) {
-        if (reached(current.get())) {
-            seen.put(current.get(), currentPage().basis(draft.get()));
-            currentPage().left();
+        if (isReached(current.get())) {
+            visitedInputs.put(current.get(), currentPage().upstreamInputs(draft.get()));
+            currentPage().onLeave();
         }
-        seen.put(id, page(id).basis(draft.get()));
-        page(id).entered();
+        visitedInputs.put(id, page(id).upstreamInputs(draft.get()));
+        page(id).onEnter();
         current.set(id);
-        judge();
+        recomputeStates();
     }
 
-    /** The pages that the way leads through after this one. */
-    List<PageId> ahead() {
+    /** Returns the applicable pages after the current one. */
+    List<PageId> remainingPages() {
         return pageIds().stream()
                 .skip(pageIds().indexOf(current.get()) + 1L)
-                .filter(this::wanted)
+                .filter(this::isApplicable)
                 .toList();
     }
 
-    private void judge() {
-        states.forEach((id, state) -> state.set(judged(id)));
+    private void recomputeStates() {
+        states.forEach((id, state) -> state.set(computeState(id)));
     }
 
-    private StepState judged(PageId id) {
-        if (!wanted(id)) {
-            return StepState.LEFT_OUT;
-        } else if (!reached(id)) {
-            // What stands was built, by whoever it was.
-            return standing && id == PageId.RUN && reached(PageId.DONE) ? StepState.VALID : StepState.EMPTY;
+    private PageStatus computeState(PageId id) {
+        if (!isApplicable(id)) {
+            return PageStatus.LEFT_OUT;
+        } else if (!isReached(id)) {
+            // An existing cluster has been built, even if not in this session.
+            return reopened && id == PageId.RUN && isReached(PageId.DONE) ? PageStatus.VALID : PageStatus.EMPTY;
         }
         List<Problem> problems = page(id).problems().getValue();
-        if (id != current.get() && !Objects.equals(seen.get(id), page(id).basis(draft.get()))) {
-            return StepState.STALE;
-        } else if (problems.stream().anyMatch(Problem::blocks)) {
-            return standing
+        if (id != current.get() && !Objects.equals(visitedInputs.get(id), page(id).upstreamInputs(draft.get()))) {
+            return PageStatus.STALE;
+        } else if (problems.stream().anyMatch(Problem::isBlocking)) {
+            return reopened
                             && id != current.get()
                             && draft.spec().isPresent()
-                            && problems.stream().filter(Problem::blocks).allMatch(Withheld::empty)
-                    ? StepState.ASKED
-                    : StepState.ERROR;
+                            && problems.stream().filter(Problem::isBlocking).allMatch(MissingInput::isMissingInput)
+                    ? PageStatus.ASKED
+                    : PageStatus.ERROR;
         }
         return problems.stream().anyMatch(problem -> problem.severity() == Severity.SHOULD_FIX)
-                ? StepState.WARN
-                : StepState.VALID;
+                ? PageStatus.WARN
+                : PageStatus.VALID;
     }
 }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The frame around the pages: where the user is, what is wrong where, going on and back, saving the draft. It knows
- * pages by {@link dev.hearth.ui.wizard.Page} alone. The view-model is tested without a toolkit, the frame on the
- * headless one.
+ * The frame around the pages: navigation, page status, problems and the save status. It knows pages only through
+ * {@link dev.hearth.ui.wizard.WizardPage}. The view model is tested without a toolkit, and the frame on the headless
+ * toolkit.
  */
 @NullMarked
 package dev.hearth.ui.wizard;

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.hearth.diagnosis.DnsRehearsal;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.TsigAlgorithm;
 import dev.hearth.domain.problem.Problem;
@@ -16,9 +15,10 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsApi;
-import dev.hearth.port.DnsRehearsals.Rehearsal;
-import dev.hearth.port.DnsRehearsals.Rehearsed;
-import dev.hearth.port.NameServers.NameServer;
+import dev.hearth.port.DnsCredentialTester.Request;
+import dev.hearth.port.DnsCredentialTester.Result;
+import dev.hearth.port.DnsLookup.NameServer;
+import dev.hearth.preflight.DnsCredentialVerifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,26 +37,29 @@ import org.xbill.DNS.TSIG;
 import org.xbill.DNS.Update;
 
 /**
- * A played internet: BIND behind interfaces that check signatures and tokens. Told where by the system property
- * {@code lab.world}, a folder with accounts.json, tsig.json and truststore.p12; some tests switch its faults on and
- * off. DigitalOcean is not in it.
+ * Tests against the lab's simulated internet: BIND behind provider APIs that verify signatures and tokens. DigitalOcean
+ * is not simulated.
+ *
+ * <p>The system property {@code lab.world} names a folder with accounts.json, tsig.json and truststore.p12. Some tests
+ * turn the lab's faults on and off.
  */
 @Tag("desk")
 class DnsLabTest {
-    private static final Path WORLD = Path.of(System.getProperty("lab.world", "/var/tmp/hearth-lab/world"));
+    private static final Path LAB_INTERNET_DIR = Path.of(System.getProperty("lab.world", "/var/tmp/hearth-lab/world"));
     private static final String DOMAIN = "rehearsal-test.home.example.com";
 
-    private final JsonNode accounts = read("accounts.json");
-    private final JsonNode tsig = read("tsig.json");
-    private final ProviderApis apis = new ProviderApis();
-    private final DesktopNameServers servers = new DesktopNameServers();
+    private final JsonNode accounts = readJson("accounts.json");
+    private final JsonNode tsig = readJson("tsig.json");
+    private final DnsProviderApis apis = new DnsProviderApis();
+    private final DnsJavaNameServers servers = new DnsJavaNameServers();
 
-    /** Before anything in this JVM speaks TLS; no other test at the desk does. */
+    /** Must run before anything in this JVM uses TLS. No other test with this tag does. */
     @BeforeAll
-    static void trustTheWorld() {
+    static void trustLabCa() {
         if (System.getProperty("javax.net.ssl.trustStore") == null) {
             System.setProperty(
-                    "javax.net.ssl.trustStore", WORLD.resolve("truststore.p12").toString());
+                    "javax.net.ssl.trustStore",
+                    LAB_INTERNET_DIR.resolve("truststore.p12").toString());
             System.setProperty("javax.net.ssl.trustStorePassword", "changeit");
         }
     }
@@ -64,34 +67,34 @@ class DnsLabTest {
     private record Account(DnsProvider provider, Secret secret) {}
 
     @Test
-    void everyProviderShowsTheRecordAtTheAuthoritativeServerAndForgetsIt() throws Exception {
+    void everyProviderPublishesAndRemovesTestRecord() throws Exception {
         for (Account account : List.of(route53("good"), route53("least"), cloudflare("good"), rfc2136("key"))) {
-            // each by itself: all write into the same servers, some seconds late
+            // Use one domain per provider, because all write to the same servers with a delay of several seconds.
             String domain = account.provider().id() + "." + DOMAIN;
-            Rehearsed rehearsed = rehearse(account, domain);
-            assertEquals("home.example.com", rehearsed.zone().name());
+            Result result = checkCredentials(account, domain);
+            assertEquals("home.example.com", result.zone().name());
             assertEquals(
                     List.of("ns1.lab.example"),
-                    rehearsed.sights().stream()
-                            .map(sight -> sight.server().name())
+                    result.servers().stream()
+                            .map(observation -> observation.server().name())
                             .toList());
-            assertNull(rehearsed.split());
+            assertNull(result.splitHorizon());
             try (DnsApi api = apis.open(account.provider(), account.secret())) {
-                assertEquals(List.of(), api.texts(rehearsed.zone(), "_hearth-rehearsal." + domain));
+                assertEquals(List.of(), api.listTxtRecords(result.zone(), "_hearth-rehearsal." + domain));
             }
-            System.out.println(account.provider().id() + " " + rehearsed.evidence());
+            System.out.println(account.provider().id() + " " + result.evidence());
         }
     }
 
     @Test
-    void aZoneByItsIdNeedsNoListOfZones() throws Exception {
+    void usesZoneIdWithoutListingZones() throws Exception {
         JsonNode user = user("least");
         for (String id : List.of("Z0HEARTHHOME00000001", "/hostedzone/Z0HEARTHHOME00000001")) {
             DnsProvider provider =
                     new DnsProvider.Route53(user.path("access_key_id").asText(), id, "eu-central-1");
             assertEquals(
                     "Z0HEARTHHOME00000001",
-                    rehearse(
+                    checkCredentials(
                                     new Account(
                                             provider,
                                             Secret.of(user.path("secret_access_key")
@@ -103,43 +106,43 @@ class DnsLabTest {
     }
 
     @Test
-    void whatACrashLeftBehindIsSweptNextTime() throws Exception {
+    void removesRecordsLeftByEarlierCrash() throws Exception {
         for (Account account : List.of(route53("good"), cloudflare("good"), rfc2136("key"))) {
-            // each by itself: all write into the same servers, some seconds late
+            // Use one domain per provider, because all write to the same servers with a delay of several seconds.
             String domain = account.provider().id() + "." + DOMAIN;
             String name = "_hearth-rehearsal." + domain;
             try (DnsApi api = apis.open(account.provider(), account.secret())) {
-                DnsApi.DnsZone zone = api.zoneOf(domain);
-                api.addText(zone, name, "hearth-rehearsal=crashed");
-                api.addText(zone, name, "somebody else's text");
-                assertEquals(1, rehearse(account, domain).leftovers());
-                assertEquals(List.of("somebody else's text"), api.texts(zone, name));
-                api.removeText(zone, name, "somebody else's text");
-                api.removeText(zone, name, "never there");
-                assertEquals(List.of(), api.texts(zone, name));
+                DnsApi.DnsZone zone = api.findZone(domain);
+                api.addTxtRecord(zone, name, "hearth-rehearsal=crashed");
+                api.addTxtRecord(zone, name, "somebody else's text");
+                assertEquals(1, checkCredentials(account, domain).leftovers());
+                assertEquals(List.of("somebody else's text"), api.listTxtRecords(zone, name));
+                api.removeTxtRecord(zone, name, "somebody else's text");
+                api.removeTxtRecord(zone, name, "never there");
+                assertEquals(List.of(), api.listTxtRecords(zone, name));
             }
         }
     }
 
     @Test
-    void route53SaysWhatIsWrongWithAKey() {
+    void diagnosesBadRoute53Credentials() {
         Account good = route53("good");
         assertEquals(
                 "route53:ChangeResourceRecordSets (arn:aws:route53:::hostedzone/Z0HEARTHHOME00000001)",
-                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("read-only"), DOMAIN)
+                assertProblem(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("read-only"), DOMAIN)
                         .args()
                         .get("permission"));
         assertEquals(
                 "route53:ListHostedZonesByName",
-                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("no-permission"), DOMAIN)
+                assertProblem(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, route53("no-permission"), DOMAIN)
                         .args()
                         .get("permission"));
-        refused(
+        assertProblem(
                 ProblemCode.DNS_SECRET_WRONG,
                 new Account(good.provider(), Secret.of("8xR0x3k32FgY2pPbfsjRx1HXBUqNjf39/uRIppEk")),
                 DOMAIN);
         JsonNode unknown = accounts.path("route53").path("unknown");
-        Problem problem = refused(
+        Problem problem = assertProblem(
                 ProblemCode.DNS_CREDENTIAL_UNKNOWN,
                 new Account(
                         new DnsProvider.Route53(unknown.path("access_key_id").asText(), null, "us-east-1"),
@@ -148,54 +151,54 @@ class DnsLabTest {
         assertEquals(unknown.path("access_key_id").asText(), problem.args().get("credential"));
         assertEquals(
                 "example.com, home.example.com, lab.example",
-                refused(ProblemCode.DNS_ZONE_MISSING, good, "home.example.org")
+                assertProblem(ProblemCode.DNS_ZONE_MISSING, good, "home.example.org")
                         .args()
                         .get("zones"));
     }
 
     @Test
-    void cloudflareSaysWhatIsWrongWithAToken() {
+    void diagnosesBadCloudflareTokens() {
         assertEquals(
                 "DNS:Edit",
-                refused(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, cloudflare("read-only"), DOMAIN)
+                assertProblem(ProblemCode.DNS_CREDENTIAL_FORBIDDEN, cloudflare("read-only"), DOMAIN)
                         .args()
                         .get("permission"));
         assertEquals(
                 "lab.example",
-                refused(ProblemCode.DNS_ZONE_MISSING, cloudflare("other-zone"), DOMAIN)
+                assertProblem(ProblemCode.DNS_ZONE_MISSING, cloudflare("other-zone"), DOMAIN)
                         .args()
                         .get("zones"));
         Secret unknown = Secret.of(
                 accounts.path("cloudflare").path("unknown").path("token").asText());
-        refused(ProblemCode.DNS_CREDENTIAL_UNKNOWN, new Account(new DnsProvider.Cloudflare(), unknown), DOMAIN);
-        refused(
+        assertProblem(ProblemCode.DNS_CREDENTIAL_UNKNOWN, new Account(new DnsProvider.Cloudflare(), unknown), DOMAIN);
+        assertProblem(
                 ProblemCode.DNS_CREDENTIAL_SHAPE,
                 new Account(new DnsProvider.Cloudflare(), Secret.of("short")),
                 DOMAIN);
     }
 
     @Test
-    void aPrimarySaysWhatIsWrongWithAKey() {
+    void diagnosesBadTsigKeys() {
         Account good = rfc2136("key");
-        refused(ProblemCode.DNS_TSIG_REFUSED, rfc2136("stranger"), DOMAIN);
-        refused(
+        assertProblem(ProblemCode.DNS_TSIG_REFUSED, rfc2136("stranger"), DOMAIN);
+        assertProblem(
                 ProblemCode.DNS_TSIG_SECRET_WRONG,
                 new Account(good.provider(), Secret.of("AAAAQ/seunfeLI6W/v/5O94SQnZ3JWQb36o3pujlQZc=")),
                 DOMAIN);
-        refused(
+        assertProblem(
                 ProblemCode.DNS_TSIG_KEY_UNKNOWN,
                 new Account(
                         new DnsProvider.Rfc2136("192.168.5.1", 53, "nobody.", TsigAlgorithm.HMAC_SHA256),
                         good.secret()),
                 DOMAIN);
-        refused(
+        assertProblem(
                 ProblemCode.DNS_TSIG_KEY_UNKNOWN,
                 new Account(
                         new DnsProvider.Rfc2136("192.168.5.1", 53, "hearth.", TsigAlgorithm.HMAC_SHA512),
                         good.secret()),
                 DOMAIN);
-        refused(ProblemCode.DNS_ZONE_MISSING, good, "home.example.invalid");
-        refused(
+        assertProblem(ProblemCode.DNS_ZONE_MISSING, good, "home.example.invalid");
+        assertProblem(
                 ProblemCode.DNS_UNREACHABLE,
                 new Account(
                         new DnsProvider.Rfc2136("192.168.5.1", 5354, "hearth.", TsigAlgorithm.HMAC_SHA256),
@@ -204,26 +207,26 @@ class DnsLabTest {
     }
 
     @Test
-    void namesAreFoundFromTheRootDown() throws Exception {
-        NameServer only = servers.authoritative("home.example.com").getFirst();
+    void findsAuthoritativeServersFromRoot() throws Exception {
+        NameServer only = servers.findAuthoritativeServers("home.example.com").getFirst();
         assertEquals("ns1.lab.example 192.168.5.1", only.name() + " " + only.address());
-        assertEquals(List.of(), servers.texts(only, "_nothing.home.example.com"));
-        ProblemException missing =
-                assertThrows(ProblemException.class, () -> servers.authoritative("nowhere.home.example.com"));
+        assertEquals(List.of(), servers.queryTxt(only, "_nothing.home.example.com"));
+        ProblemException missing = assertThrows(
+                ProblemException.class, () -> servers.findAuthoritativeServers("nowhere.home.example.com"));
         assertEquals(ProblemCode.DNS_NOT_DELEGATED, missing.problem().code());
         assertEquals("home.example.com", missing.problem().args().get("found"));
     }
 
     @Test
-    void aCaaRecordThatNamesAnotherAuthorityForbids() throws Exception {
-        assertEquals(List.of(), servers.authorities(DOMAIN));
+    void failsWhenCaaRecordNamesAnotherCa() throws Exception {
+        assertEquals(List.of(), servers.findCaaRecords(DOMAIN));
         Name parent = Name.fromString("home.example.com.");
         update(update -> update.add(new CAARecord(parent, DClass.IN, 30, 0, "issue", "pki.example; policy=ev")));
         try {
-            assertEquals(List.of("issue \"pki.example; policy=ev\""), servers.authorities("*." + DOMAIN));
+            assertEquals(List.of("issue \"pki.example; policy=ev\""), servers.findCaaRecords("*." + DOMAIN));
             assertEquals(
                     "issue \"pki.example; policy=ev\"",
-                    refused(ProblemCode.DNS_CAA_FORBIDS, rfc2136("key"), DOMAIN)
+                    assertProblem(ProblemCode.DNS_CAA_FORBIDS, rfc2136("key"), DOMAIN)
                             .args()
                             .get("found"));
         } finally {
@@ -232,90 +235,93 @@ class DnsLabTest {
     }
 
     @Test
-    void aSlowProviderIsWaitedFor() throws Exception {
-        with("dns-slow", () -> {
+    void waitsForSlowPropagation() throws Exception {
+        withFault("dns-slow", () -> {
             for (Account account : List.of(route53("good"), cloudflare("good"))) {
-                Rehearsed rehearsed =
-                        rehearse(account, "slow-" + account.provider().id() + "." + DOMAIN);
-                Duration after = rehearsed.sights().getFirst().after();
-                assertTrue(after != null && after.toSeconds() >= 10, rehearsed::evidence);
-                System.out.println(account.provider().id() + " slow " + rehearsed.evidence());
+                Result result =
+                        checkCredentials(account, "slow-" + account.provider().id() + "." + DOMAIN);
+                Duration after = result.servers().getFirst().visibleAfter();
+                assertTrue(after != null && after.toSeconds() >= 10, result::evidence);
+                System.out.println(account.provider().id() + " slow " + result.evidence());
             }
         });
     }
 
     @Test
-    void cancelledWhileItWaitsItLeavesNothing() throws Exception {
-        with("dns-slow", () -> {
+    void removesTestRecordWhenCancelled() throws Exception {
+        withFault("dns-slow", () -> {
             for (Account account : List.of(route53("good"), cloudflare("good"))) {
                 String domain = "cancelled-" + account.provider().id() + "." + DOMAIN;
-                DnsRehearsal rehearsal = new DnsRehearsal(apis, servers, InstantSource.system(), Thread::sleep);
+                DnsCredentialVerifier credentialCheck =
+                        new DnsCredentialVerifier(apis, servers, InstantSource.system(), Thread::sleep);
                 assertThrows(
                         InterruptedException.class,
-                        () -> rehearsal.rehearse(
-                                new Rehearsal(
+                        () -> credentialCheck.test(
+                                new Request(
                                         account.provider(),
                                         account.secret(),
                                         domain,
                                         null,
                                         Duration.ofSeconds(40),
                                         Duration.ofMillis(200)),
-                                (sights, after) -> Thread.currentThread().interrupt()));
+                                (observations, after) -> Thread.currentThread().interrupt()));
                 try (DnsApi api = apis.open(account.provider(), account.secret())) {
-                    assertEquals(List.of(), api.texts(api.zoneOf(domain), "_hearth-rehearsal." + domain));
+                    assertEquals(List.of(), api.listTxtRecords(api.findZone(domain), "_hearth-rehearsal." + domain));
                 }
             }
         });
     }
 
     @Test
-    void everySecondCallThrottledIsNoReasonToFail() throws Exception {
-        with("dns-throttle", () -> {
+    void succeedsWhenEverySecondCallIsThrottled() throws Exception {
+        withFault("dns-throttle", () -> {
             for (Account account : List.of(route53("good"), cloudflare("good"))) {
                 System.out.println(account.provider().id() + " throttled "
-                        + rehearse(account, "throttled-" + account.provider().id() + "." + DOMAIN)
+                        + checkCredentials(
+                                        account,
+                                        "throttled-" + account.provider().id() + "." + DOMAIN)
                                 .evidence());
             }
         });
     }
 
-    private interface Part {
+    private interface TestBody {
         void run() throws Exception;
     }
 
-    /** The world's faults are files, looked at on every call. */
-    private static void with(String fault, Part part) throws Exception {
-        Path file = Files.createDirectories(WORLD.resolve("faults")).resolve(fault);
+    /** Runs the body with a fault enabled. A fault is a file that the lab checks on every call. */
+    private static void withFault(String fault, TestBody body) throws Exception {
+        Path file = Files.createDirectories(LAB_INTERNET_DIR.resolve("faults")).resolve(fault);
         Files.createFile(file);
         try {
-            part.run();
+            body.run();
         } finally {
             Files.delete(file);
         }
     }
 
-    private Rehearsed rehearse(Account account, String domain) throws ProblemException, InterruptedException {
-        return new DnsRehearsal(apis, servers, InstantSource.system(), Thread::sleep)
-                .rehearse(
-                        new Rehearsal(
+    private Result checkCredentials(Account account, String domain) throws ProblemException, InterruptedException {
+        return new DnsCredentialVerifier(apis, servers, InstantSource.system(), Thread::sleep)
+                .test(
+                        new Request(
                                 account.provider(),
                                 account.secret(),
                                 domain,
                                 "letsencrypt.org",
                                 Duration.ofSeconds(40),
                                 Duration.ofMillis(200)),
-                        (sights, after) -> {});
+                        (observations, after) -> {});
     }
 
-    private Problem refused(ProblemCode code, Account account, String domain) {
-        Problem problem = assertThrows(ProblemException.class, () -> rehearse(account, domain))
+    private Problem assertProblem(ProblemCode code, Account account, String domain) {
+        Problem problem = assertThrows(ProblemException.class, () -> checkCredentials(account, domain))
                 .problem();
         assertEquals(code, problem.code(), problem::toString);
         return problem;
     }
 
     private JsonNode user(String role) {
-        return role(accounts.path("route53").path("users"), role);
+        return findByRole(accounts.path("route53").path("users"), role);
     }
 
     private Account route53(String role) {
@@ -328,7 +334,7 @@ class DnsLabTest {
     private Account cloudflare(String role) {
         return new Account(
                 new DnsProvider.Cloudflare(),
-                Secret.of(role(accounts.path("cloudflare").path("tokens"), role)
+                Secret.of(findByRole(accounts.path("cloudflare").path("tokens"), role)
                         .path("token")
                         .asText()));
     }
@@ -348,22 +354,22 @@ class DnsLabTest {
                 Secret.of(tsig.path(key).path("secret").asText()));
     }
 
-    private static JsonNode role(JsonNode all, String role) {
-        for (JsonNode one : all) {
-            if (one.path("role").asText().equals(role)) {
-                return one;
+    private static JsonNode findByRole(JsonNode entries, String role) {
+        for (JsonNode entry : entries) {
+            if (entry.path("role").asText().equals(role)) {
+                return entry;
             }
         }
         throw new IllegalArgumentException(role);
     }
 
     private interface Changes {
-        void to(Update update) throws IOException;
+        void applyTo(Update update) throws IOException;
     }
 
     private void update(Changes changes) throws IOException {
         Update update = new Update(Name.fromString("home.example.com."));
-        changes.to(update);
+        changes.applyTo(update);
         SimpleResolver resolver = new SimpleResolver(tsig.path("server").asText());
         resolver.setTSIGKey(new TSIG(
                 TSIG.HMAC_SHA256,
@@ -372,9 +378,11 @@ class DnsLabTest {
         assertEquals(0, resolver.send(update).getRcode());
     }
 
-    private static JsonNode read(String file) {
+    private static JsonNode readJson(String file) {
         try {
-            return JsonMapper.builder().build().readTree(WORLD.resolve(file).toFile());
+            return JsonMapper.builder()
+                    .build()
+                    .readTree(LAB_INTERNET_DIR.resolve(file).toFile());
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

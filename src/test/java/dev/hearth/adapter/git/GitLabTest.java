@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hearth.adapter.store.MemorySecretStore;
+import dev.hearth.adapter.storage.InMemorySecretStore;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -24,11 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** OpenSSH with git, and git's own HTTP backend behind nginx, at the lab's desk; its branches are its own. */
+/**
+ * Tests against the lab's Git servers: OpenSSH with git, and git-http-backend behind nginx. Each test uses its own
+ * branch.
+ */
 @Tag("desk")
 class GitLabTest {
     private final String branch = "test-" + UUID.randomUUID();
-    private final MemorySecretStore secrets = new MemorySecretStore();
+    private final InMemorySecretStore secrets = new InMemorySecretStore();
 
     @TempDir
     Path folder;
@@ -37,17 +40,17 @@ class GitLabTest {
     private JGitRemotes remotes;
 
     @BeforeEach
-    void look() throws Exception {
+    void setUp() throws Exception {
         lab = new ObjectMapper()
                 .readTree(Path.of(System.getProperty("lab.git", "/var/tmp/hearth-lab/world/git.json"))
                         .toFile());
-        Path known = Files.writeString(
+        Path knownHosts = Files.writeString(
                 folder.resolve("known_hosts"), lab.path("known_hosts").asText() + "\n");
-        remotes = new JGitRemotes(secrets, known, (target, cluster) -> Optional.empty());
+        remotes = new JGitRemotes(secrets, knownHosts, (target, cluster) -> Optional.empty());
     }
 
     @Test
-    void writesOverSshAndReadsWithAReadersKey() throws Exception {
+    void writesOverSshAndReadsWithReadOnlyKey() throws Exception {
         String url = lab.path("ssh_url").asText();
         GitRemote writer = remotes.open(
                 new GitTarget.Ssh(
@@ -59,9 +62,10 @@ class GitLabTest {
                         url, branch, lab.path("reader").path("private_key").asText()),
                 folder.resolve("r"));
         assertEquals("one\n", reader.files(branch).get("a.txt"));
-        refused(ProblemCode.GIT_READ_ONLY, reader);
-        refused(ProblemCode.GIT_REFUSED, remotes.open(new GitTarget.Ssh(url, branch, null), folder.resolve("own")));
-        refused(
+        assertCommitFails(ProblemCode.GIT_READ_ONLY, reader);
+        assertCommitFails(
+                ProblemCode.GIT_REFUSED, remotes.open(new GitTarget.Ssh(url, branch, null), folder.resolve("own")));
+        assertCommitFails(
                 ProblemCode.GIT_MISSING,
                 remotes.open(
                         new GitTarget.Ssh(
@@ -72,7 +76,7 @@ class GitLabTest {
     }
 
     @Test
-    void writesOverHttpsAndReadsWithAReadersToken() throws Exception {
+    void writesOverHttpsAndReadsWithReadOnlyToken() throws Exception {
         String url = lab.path("https_url").asText();
         secrets.put(
                 SecretRef.gitToken(), Secret.of(lab.path("writer").path("token").asText()));
@@ -87,9 +91,9 @@ class GitLabTest {
                         url, branch, lab.path("reader").path("username").asText()),
                 folder.resolve("r"));
         assertEquals("one\n", reader.files(branch).get("a.txt"));
-        refused(ProblemCode.GIT_READ_ONLY, reader);
+        assertCommitFails(ProblemCode.GIT_READ_ONLY, reader);
         secrets.put(SecretRef.gitToken(), Secret.of("wrong"));
-        refused(ProblemCode.GIT_REFUSED, reader);
+        assertCommitFails(ProblemCode.GIT_REFUSED, reader);
     }
 
     private void roundTrip(GitRemote git) throws Exception {
@@ -99,7 +103,7 @@ class GitLabTest {
         assertEquals("one\n", git.files(branch).get("a.txt"));
     }
 
-    private void refused(ProblemCode code, GitRemote git) {
+    private void assertCommitFails(ProblemCode code, GitRemote git) {
         assertEquals(
                 code,
                 assertThrows(ProblemException.class, () -> git.commit(branch, Map.of("b.txt", "x"), List.of(), "No"))

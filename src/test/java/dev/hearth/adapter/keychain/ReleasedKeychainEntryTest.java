@@ -4,9 +4,9 @@ package dev.hearth.adapter.keychain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hearth.adapter.store.FolderClusterStore;
+import dev.hearth.adapter.storage.FolderClusterStore;
 import dev.hearth.compatibility.Fixtures;
-import dev.hearth.domain.cluster.Passwords;
+import dev.hearth.domain.cluster.SecretRetentionPolicy;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import java.nio.file.Files;
@@ -20,9 +20,10 @@ class ReleasedKeychainEntryTest {
     @Test
     void recallsSecretsOnlyForTheHostsTheyWereStoredFor(@TempDir Path directory) throws Exception {
         FolderClusterStore clusters = new FolderClusterStore(Fixtures.copy("data/clusters", directory));
-        Vault vault = new SingleEntryVault("home-1187843b", Files.readString(Fixtures.path("keychain-entry.json")));
+        KeychainBackend vault =
+                new SingleEntryVault("home-1187843b", Files.readString(Fixtures.path("keychain-entry.json")));
 
-        Map<SecretRef, Secret> secrets = Passwords.recalled(
+        Map<SecretRef, Secret> secrets = SecretRetentionPolicy.selectForReuse(
                 new SystemKeychain(clusters, vault).read("home").orElseThrow(), clusters.load("home"));
 
         assertEquals(Secret.of("practice"), secrets.get(SecretRef.sshPassword("node1")));
@@ -36,7 +37,7 @@ class ReleasedKeychainEntryTest {
         assertFalse(secrets.containsKey(new SecretRef("sudo-password")), "the shared password would apply to node4");
     }
 
-    private record SingleEntryVault(String storedAccount, String storedContent) implements Vault {
+    private record SingleEntryVault(String storedAccount, String storedContent) implements KeychainBackend {
         @Override
         public String get(String account) {
             assertEquals(storedAccount, account);

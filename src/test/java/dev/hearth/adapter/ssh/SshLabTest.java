@@ -13,7 +13,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
-import dev.hearth.port.Transfer;
+import dev.hearth.port.TransferListener;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -30,25 +30,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real machines with OpenSSH and sudo. Told where by system properties: {@code lab.ssh.hosts} (commas),
- * {@code lab.ssh.user}, {@code lab.ssh.password} (also sudo's), {@code lab.ssh.key}, {@code lab.ssh.file} (to be
- * uploaded).
+ * Tests against real hosts with OpenSSH and sudo.
+ *
+ * <p>It is configured by the system properties {@code lab.ssh.hosts} (comma-separated), {@code lab.ssh.user},
+ * {@code lab.ssh.password} (also used for sudo), {@code lab.ssh.key} and {@code lab.ssh.file} (the file to upload).
  */
 @Tag("desk")
 class SshLabTest {
     private static final String TARGET = "/var/tmp/hearth-ssh-lab/file";
     private static final SecretRef PASSWORD = SecretRef.sshPassword("lab");
-    private static final int AT_ONCE = 4;
+    private static final int CONCURRENCY = 4;
 
-    private final MemorySecrets secrets = new MemorySecrets();
-    private final List<String> hosts =
-            List.of(given("hosts", "192.168.5.11,192.168.5.12,192.168.5.13").split(","));
-    private JschHosts ssh;
+    private final EmptySecretStore secrets = new EmptySecretStore();
+    private final List<String> hosts = List.of(
+            labProperty("hosts", "192.168.5.11,192.168.5.12,192.168.5.13").split(","));
+    private JschRemoteHosts ssh;
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        secrets.put(PASSWORD, Secret.of(given("password", "correct-horse")));
-        ssh = new JschHosts(secrets, folder.resolve("known_hosts"));
+        secrets.put(PASSWORD, Secret.of(labProperty("password", "correct-horse")));
+        ssh = new JschRemoteHosts(secrets, folder.resolve("known_hosts"));
     }
 
     @AfterEach
@@ -57,14 +58,14 @@ class SshLabTest {
     }
 
     @Test
-    void logsInAndBecomesRootEachWay() throws Exception {
+    void logsInAndRunsSudoWithKeyAndPassword() throws Exception {
         for (SshAccess access : List.of(byKey(hosts.getFirst()), byPassword(hosts.getFirst()))) {
-            RemoteHost host = pinned(access);
-            long begin = System.nanoTime();
+            RemoteHost host = pinAndConnect(access);
+            long startNanos = System.nanoTime();
             assertEquals(
-                    given("user", "homelab") + "\n",
+                    labProperty("user", "homelab") + "\n",
                     host.run(RemoteCommand.of("who", "id", "-un")).stdout());
-            long user = System.nanoTime();
+            long userDoneNanos = System.nanoTime();
             assertEquals(
                     "root\nin\n",
                     host.run(RemoteCommand.script("who", "id -un; cat").asRoot().withInput(Secret.of("in\n")))
@@ -72,40 +73,40 @@ class SshLabTest {
             System.out.printf(
                     "%s: command %d ms, as root %d ms%n",
                     access.login().getClass().getSimpleName(),
-                    (user - begin) / 1_000_000,
-                    (System.nanoTime() - user) / 1_000_000);
+                    (userDoneNanos - startNanos) / 1_000_000,
+                    (System.nanoTime() - userDoneNanos) / 1_000_000);
         }
     }
 
     @Test
-    void saysThatSudoRefusesAWrongPassword() throws Exception {
+    void reportsWrongSudoPassword() throws Exception {
         SecretRef wrong = SecretRef.sudoPassword("wrong");
         secrets.put(wrong, Secret.of("battery-staple"));
         SshAccess key = byKey(hosts.getFirst());
-        RemoteHost host = pinned(new SshAccess(key.host(), key.port(), key.user(), key.login(), wrong, null));
-        long begin = System.nanoTime();
+        RemoteHost host = pinAndConnect(new SshAccess(key.host(), key.port(), key.user(), key.login(), wrong, null));
+        long startNanos = System.nanoTime();
         ProblemException refused = assertThrows(
                 ProblemException.class,
                 () -> host.run(RemoteCommand.of("true", "true").asRoot()));
-        System.out.printf("wrong sudo password: known after %d ms%n", (System.nanoTime() - begin) / 1_000_000);
+        System.out.printf("wrong sudo password: known after %d ms%n", (System.nanoTime() - startNanos) / 1_000_000);
         assertEquals(ProblemCode.SUDO_PASSWORD_WRONG, refused.problem().code());
     }
 
     @Test
-    void uploadsToAllMachinesAtOnce() throws Exception {
-        Path file = Path.of(given("file", "/var/tmp/hearth-lab/bin/k3s"));
-        String sum =
+    void uploadsToAllHostsConcurrently() throws Exception {
+        Path file = Path.of(labProperty("file", "/var/tmp/hearth-lab/bin/k3s"));
+        String checksum =
                 HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file)));
         List<RemoteHost> machines = new ArrayList<>();
         for (String host : hosts) {
-            machines.add(pinned(byKey(host)));
+            machines.add(pinAndConnect(byKey(host)));
         }
-        long begin = System.nanoTime();
+        long startNanos = System.nanoTime();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<?>> uploads = new ArrayList<>();
             for (RemoteHost machine : machines) {
                 uploads.add(threads.submit(() -> {
-                    machine.upload(file, TARGET, "0755", sum, Transfer.ignored());
+                    machine.upload(file, TARGET, "0755", checksum, TransferListener.noOp());
                     return null;
                 }));
             }
@@ -113,7 +114,7 @@ class SshLabTest {
                 upload.get();
             }
         }
-        double seconds = (System.nanoTime() - begin) / 1e9;
+        double seconds = (System.nanoTime() - startNanos) / 1e9;
         double megabytes = Files.size(file) / 1e6;
         System.out.printf(
                 "%.0f MB to %d machines at once: %.1f s, %.0f MB/s in all%n",
@@ -123,61 +124,60 @@ class SshLabTest {
                                     "look", "stat -c '%a %u' \"$1\"; sha256sum < \"$1\"; rm -r \"${1%/*}\"", TARGET)
                             .asRoot())
                     .stdout();
-            assertArrayEquals(new String[] {"755 0", sum + "  -"}, found.split("\n"));
+            assertArrayEquals(new String[] {"755 0", checksum + "  -"}, found.split("\n"));
         }
     }
 
-    /**
-     * As steps do it: several at once on each machine, each asked for its password, one after the other for minutes.
-     */
+    /** Mimics a run: several concurrent commands on each host, each with a sudo prompt, back to back for minutes. */
     @Test
-    void noCommandOfManyGetsStuck() throws Exception {
-        int each = Integer.parseInt(given("commands", "20"));
+    void completesManyConcurrentSudoCommands() throws Exception {
+        int commandsPerThread = Integer.parseInt(labProperty("commands", "20"));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Long>> slowest = new ArrayList<>();
             for (String host : hosts) {
-                RemoteHost machine = pinned(byKey(host));
-                for (int i = 0; i < AT_ONCE; i++) {
+                RemoteHost machine = pinAndConnect(byKey(host));
+                for (int i = 0; i < CONCURRENCY; i++) {
                     slowest.add(threads.submit(() -> {
                         long longest = 0;
-                        for (int j = 0; j < each; j++) {
-                            long begin = System.nanoTime();
-                            String said = machine.run(RemoteCommand.script("who", "id -un; cat")
+                        for (int j = 0; j < commandsPerThread; j++) {
+                            long startNanos = System.nanoTime();
+                            String output = machine.run(RemoteCommand.script("who", "id -un; cat")
                                             .asRoot()
                                             .withInput(Secret.of(j + "\n")))
                                     .stdout();
-                            assertEquals("root\n" + j + "\n", said);
-                            longest = Math.max(longest, System.nanoTime() - begin);
+                            assertEquals("root\n" + j + "\n", output);
+                            longest = Math.max(longest, System.nanoTime() - startNanos);
                         }
                         return longest;
                     }));
                 }
             }
             long longest = 0;
-            for (Future<Long> some : slowest) {
-                longest = Math.max(longest, some.get());
+            for (Future<Long> future : slowest) {
+                longest = Math.max(longest, future.get());
             }
             System.out.printf(
                     "%d commands as root, %d at once on each of %d machines: the slowest %d ms%n",
-                    each * AT_ONCE * hosts.size(), AT_ONCE, hosts.size(), longest / 1_000_000);
+                    commandsPerThread * CONCURRENCY * hosts.size(), CONCURRENCY, hosts.size(), longest / 1_000_000);
         }
     }
 
-    private RemoteHost pinned(SshAccess access) throws Exception {
-        ssh.pin(access, ssh.hostKey(access));
-        long begin = System.nanoTime();
+    private RemoteHost pinAndConnect(SshAccess access) throws Exception {
+        ssh.pin(access, ssh.fetchHostKey(access));
+        long startNanos = System.nanoTime();
         RemoteHost host = ssh.connect(access);
         assertTrue(host.access().equals(access));
-        System.out.printf("%s: logged in after %d ms%n", access.destination(), (System.nanoTime() - begin) / 1_000_000);
+        System.out.printf(
+                "%s: logged in after %d ms%n", access.destination(), (System.nanoTime() - startNanos) / 1_000_000);
         return host;
     }
 
     private static SshAccess byKey(String host) {
-        String key = given("key", "/var/tmp/hearth-lab/id_ed25519");
+        String key = labProperty("key", "/var/tmp/hearth-lab/id_ed25519");
         return new SshAccess(
                 host,
                 22,
-                given("user", "homelab"),
+                labProperty("user", "homelab"),
                 new SshAccess.Login.KeyFile(key, SecretRef.keyPassphrase("lab")),
                 PASSWORD,
                 null);
@@ -185,10 +185,10 @@ class SshLabTest {
 
     private static SshAccess byPassword(String host) {
         return new SshAccess(
-                host, 22, given("user", "homelab"), new SshAccess.Login.Password(PASSWORD), PASSWORD, null);
+                host, 22, labProperty("user", "homelab"), new SshAccess.Login.Password(PASSWORD), PASSWORD, null);
     }
 
-    private static String given(String name, String otherwise) {
-        return System.getProperty("lab.ssh." + name, otherwise);
+    private static String labProperty(String name, String defaultValue) {
+        return System.getProperty("lab.ssh." + name, defaultValue);
     }
 }

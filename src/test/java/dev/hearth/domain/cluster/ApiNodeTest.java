@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
-import static dev.hearth.domain.cluster.Drafts.good;
-import static dev.hearth.domain.cluster.Drafts.with;
+import static dev.hearth.domain.cluster.DraftFixtures.validDraft;
+import static dev.hearth.domain.cluster.DraftFixtures.withField;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.hearth.domain.net.AddressMap;
-import dev.hearth.domain.net.Claims;
-import dev.hearth.domain.net.Ipv4;
-import dev.hearth.domain.net.Owner;
+import dev.hearth.domain.network.AddressClaims;
+import dev.hearth.domain.network.AddressMap;
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import java.util.List;
@@ -18,11 +18,11 @@ import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The API at a server's own address, as k3sup, k3s-ansible and a plain install leave it. */
+/** Covers clusters whose API address is a server's own IP, as created by k3sup, k3s-ansible or a plain installation. */
 class ApiNodeTest {
-    /** Three nodes, the API at the second one's address. */
+    /** Returns a draft with three nodes and the API at the second node's IP. */
     private static ClusterDraft draft(String role, String adopted) {
-        List<ClusterDraft.Node> nodes = good().nodes().stream()
+        List<ClusterDraft.Node> nodes = validDraft().nodes().stream()
                 .map(node -> new ClusterDraft.Node(
                         node.name(),
                         node.host(),
@@ -32,77 +32,85 @@ class ApiNodeTest {
                         ClusterDraft.Ssh.empty(),
                         adopted))
                 .toList();
-        return with(good(), "network.vip", "192.168.5.12").withNodes(nodes);
+        return withField(validDraft(), "network.vip", "192.168.5.12").withNodes(nodes);
     }
 
-    private static ClusterSpec adopted() {
+    private static ClusterSpec adoptedSpec() {
         return Objects.requireNonNull(
-                ClusterDrafts.check(draft("server", "yes")).spec(),
-                () -> ClusterDrafts.check(draft("server", "yes")).problems().toString());
+                ClusterDraftValidator.validate(draft("server", "yes")).spec(),
+                () -> ClusterDraftValidator.validate(draft("server", "yes"))
+                        .problems()
+                        .toString());
     }
 
-    private static List<ProblemCode> against(ClusterDraft draft) {
-        assertNull(ClusterDrafts.check(draft).spec());
-        return ClusterDrafts.check(draft).problems().stream()
-                .filter(Problem::blocks)
+    private static List<ProblemCode> blockingCodes(ClusterDraft draft) {
+        assertNull(ClusterDraftValidator.validate(draft).spec());
+        return ClusterDraftValidator.validate(draft).problems().stream()
+                .filter(Problem::isBlocking)
                 .map(Problem::code)
                 .distinct()
                 .toList();
     }
 
     @Test
-    void onlyAnAdoptedServerMayHaveIt() {
-        assertEquals(Optional.of("node2"), adopted().apiNode().map(NodeSpec::name));
+    void allowsApiAtNodeIpOnlyForAdoptedServer() {
+        assertEquals(Optional.of("node2"), adoptedSpec().apiNode().map(NodeSpec::name));
         assertEquals(
                 List.of(ProblemCode.ADDRESS_CONFLICT),
-                against(draft("server", "")),
+                blockingCodes(draft("server", "")),
                 "a new cluster gets an address that moves");
-        assertEquals(List.of(ProblemCode.ADDRESS_CONFLICT), against(draft("agent", "yes")), "an agent has no API");
+        assertEquals(
+                List.of(ProblemCode.ADDRESS_CONFLICT), blockingCodes(draft("agent", "yes")), "an agent has no API");
         assertEquals(
                 Optional.empty(),
-                Objects.requireNonNull(ClusterDrafts.check(with(draft("server", "yes"), "network.vip", "192.168.5.200"))
+                Objects.requireNonNull(ClusterDraftValidator.validate(
+                                        withField(draft("server", "yes"), "network.vip", "192.168.5.200"))
                                 .spec())
                         .apiNode());
     }
 
-    /** A user that is missing is one thing, and no reason to call the address a conflict. */
+    /** A missing SSH user must not also cause an address conflict. */
     @Test
-    void whatElseIsMissingMakesItNoConflict() {
+    void reportsNoConflictWhenAnotherFieldIsMissing() {
         assertEquals(
-                List.of(ProblemCode.FIELD_EMPTY), against(draft("server", "yes").withSsh(ClusterDraft.Ssh.empty())));
+                List.of(ProblemCode.FIELD_EMPTY),
+                blockingCodes(draft("server", "yes").withSsh(ClusterDraft.Ssh.empty())));
     }
 
     @Test
-    void onTheMapTheAddressIsTheServers() {
-        Claims claims = ClusterDrafts.claims(draft("server", "yes")).orElseThrow();
+    void addressMapAssignsIpToServer() {
+        AddressClaims claims =
+                ClusterDraftValidator.parseClaims(draft("server", "yes")).orElseThrow();
         AddressMap map = AddressMap.of(claims);
         assertEquals(
-                List.of(Owner.node("node2")),
+                List.of(AddressOwner.node("node2")),
                 map.owners(map.cell(Ipv4.of("192.168.5.12")).orElseThrow()));
         assertEquals(List.of(), claims.conflicts());
         assertNotEquals(
                 List.of(),
-                ClusterDrafts.claims(draft("server", "")).orElseThrow().conflicts());
+                ClusterDraftValidator.parseClaims(draft("server", ""))
+                        .orElseThrow()
+                        .conflicts());
         assertEquals(
                 Optional.of(Ipv4.of("192.168.5.14")),
-                adopted().addresses().forNode(),
+                adoptedSpec().addresses().suggestNodeAddress(),
                 "a further node finds its place as ever");
     }
 
     @Test
-    void itNeitherMovesNorLeaves() {
+    void rejectsFailoverTestAndRemovalOfApiNode() {
         assertEquals(
                 Optional.of(ProblemCode.DRILL_NO_VIP),
-                Objections.drill(adopted()).map(Problem::code));
+                OperationPreconditions.checkFailoverTest(adoptedSpec()).map(Problem::code));
         assertEquals(
                 Optional.of(ProblemCode.API_AT_NODE),
-                Objections.removal(adopted(), "node2").map(Problem::code));
+                OperationPreconditions.checkNodeRemoval(adoptedSpec(), "node2").map(Problem::code));
         assertEquals(
                 Optional.of(ProblemCode.ADOPTED_NODE_STAYS),
-                Objections.removal(adopted(), "node1").map(Problem::code));
+                OperationPreconditions.checkNodeRemoval(adoptedSpec(), "node1").map(Problem::code));
         assertEquals(
                 Optional.of(ProblemCode.ADOPTED_NODE_STAYS),
-                Objections.wholeCluster(adopted()).map(Problem::code),
+                OperationPreconditions.checkClusterWideChange(adoptedSpec()).map(Problem::code),
                 "so nothing takes the address off its interface");
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class QuorumTest {
-    /** etcd documentation, "Fault tolerance table". */
+    /** The expected values are from the etcd documentation, "Fault tolerance table". */
     @ParameterizedTest
     @CsvSource({
         "0, 1, 0, false",
@@ -23,15 +23,15 @@ class QuorumTest {
         "8, 5, 3, true",
         "9, 5, 4, true"
     })
-    void knowsWhatANumberOfServersBears(int servers, int majority, int tolerated, boolean highlyAvailable) {
+    void computesMajorityAndFaultTolerance(int servers, int majority, int tolerated, boolean highlyAvailable) {
         Quorum quorum = new Quorum(servers);
         assertEquals(majority, quorum.majority());
-        assertEquals(tolerated, quorum.tolerated());
-        assertEquals(highlyAvailable, quorum.highlyAvailable());
+        assertEquals(tolerated, quorum.faultTolerance());
+        assertEquals(highlyAvailable, quorum.isHighlyAvailable());
     }
 
     @Test
-    void thereAreNoNegativeServers() {
+    void rejectsNegativeServerCount() {
         assertThrows(IllegalArgumentException.class, () -> new Quorum(-1));
     }
 }

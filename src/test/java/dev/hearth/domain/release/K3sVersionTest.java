@@ -18,22 +18,22 @@ class K3sVersionTest {
         "v1.36.5+k3s1,v1.37.0+k3s1,false",
         "v1.36.5+k3s1,v2.36.6+k3s1,false"
     })
-    void theOlderOneComesFirst(String older, String newer, boolean sameMinor) {
-        K3sVersion one = K3sVersion.parse(older).orElseThrow();
-        K3sVersion two = K3sVersion.parse(newer).orElseThrow();
-        assertTrue(one.compareTo(two) < 0 && two.compareTo(one) > 0);
-        assertEquals(sameMinor, one.sameMinor(two));
-        assertEquals(older, one.toString());
+    void ordersOlderVersionFirst(String older, String newer, boolean sameMinor) {
+        K3sVersion olderVersion = K3sVersion.parse(older).orElseThrow();
+        K3sVersion newerVersion = K3sVersion.parse(newer).orElseThrow();
+        assertTrue(olderVersion.compareTo(newerVersion) < 0 && newerVersion.compareTo(olderVersion) > 0);
+        assertEquals(sameMinor, olderVersion.isSameMinor(newerVersion));
+        assertEquals(older, olderVersion.toString());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"v1.36.5", "v1.36.5-rc1+k3s1", "1.36.5+k3s1", "v1.36.5+k3s1 ", ""})
-    void anythingElseIsNone(String text) {
+    void rejectsNonReleaseVersions(String text) {
         assertTrue(K3sVersion.parse(text).isEmpty());
     }
 
     @Test
-    void aVersionIsItself() {
+    void equalVersionsCompareAsZero() {
         assertEquals(0, K3sVersion.parse("v1.36.5+k3s1").orElseThrow().compareTo(new K3sVersion(1, 36, 5, 1)));
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Cases from ssh_config(5); what they come to was compared with {@code ssh -G}. */
+/** The cases are from ssh_config(5). The expected results were compared with {@code ssh -G}. */
 class SshConfigTest {
     private static final String CONFIG = """
             # home
@@ -60,20 +60,20 @@ class SshConfigTest {
         "bad.lab, 10.0.0.9, everybody, '', ~/.ssh/id_ed25519, '', false",
         "far, far, everybody, '', ~/.ssh/id_ed25519, '', true",
     })
-    void theFirstValueOfEachKeywordCounts(
-            String alias, String host, String user, String port, String key, String jump, boolean command) {
-        assertEquals(new SshHost(alias, host, user, port, key, jump, command), config.host(alias));
+    void firstValueOfEachKeywordWins(
+            String alias, String host, String user, String port, String key, String jump, boolean usesProxyCommand) {
+        assertEquals(new SshHost(alias, host, user, port, key, jump, usesProxyCommand), config.resolve(alias));
     }
 
     @Test
-    void thoseThatAreNamedWithoutWildcardsAreListedInTheirOrder() {
+    void listsLiteralHostsInFileOrder() {
         assertEquals(
                 List.of("pi4", "pi5", "bastion", "good.lab", "bad.lab", "far"),
                 config.hosts().stream().map(SshHost::alias).toList());
     }
 
     @Test
-    void whatIsIncludedInABlockHoldsOnlyThere() {
+    void includeInsideBlockAppliesOnlyToThatBlock() {
         Map<String, String> files = Map.of(
                 "conf.d/*", "Host nas\n  HostName 192.168.1.5\n", "only-pi", "User inner\nHost pi*\n  Port 99\n");
         SshConfig included = SshConfig.parse(
@@ -82,27 +82,28 @@ class SshConfigTest {
         assertEquals(
                 List.of("nas", "pi4", "pi6"),
                 included.hosts().stream().map(SshHost::alias).toList());
-        assertEquals("192.168.1.5", included.host("nas").host());
-        assertEquals(new SshHost("pi4", "pi4", "inner", "99", "", "", false), included.host("pi4"));
-        assertEquals(new SshHost("pi6", "192.168.1.16", "", "", "", "", false), included.host("pi6"));
+        assertEquals("192.168.1.5", included.resolve("nas").host());
+        assertEquals(new SshHost("pi4", "pi4", "inner", "99", "", "", false), included.resolve("pi4"));
+        assertEquals(new SshHost("pi6", "192.168.1.16", "", "", "", "", false), included.resolve("pi6"));
     }
 
     @Test
-    void filesThatIncludeOneAnotherEndTheReading() {
-        AtomicInteger read = new AtomicInteger();
+    void stopsAtIncludeDepthLimit() {
+        AtomicInteger readCount = new AtomicInteger();
         String mutual = "Include conf.d/*\n";
         assertTrue(SshConfig.parse(mutual, pattern -> {
-                    read.incrementAndGet();
+                    readCount.incrementAndGet();
                     return List.of(mutual, mutual, mutual, mutual);
                 })
-                .endless());
-        assertEquals(17, read.get());
-        assertFalse(SshConfig.parse(mutual, pattern -> read.incrementAndGet() < 17 + 17 ? List.of(mutual) : List.of())
-                .endless());
+                .isIncludeDepthExceeded());
+        assertEquals(17, readCount.get());
+        assertFalse(
+                SshConfig.parse(mutual, pattern -> readCount.incrementAndGet() < 17 + 17 ? List.of(mutual) : List.of())
+                        .isIncludeDepthExceeded());
     }
 
     @Test
-    void ofMatchWhatCanBeKnownIsTaken() {
+    void appliesOnlySupportedMatchCriteria() {
         SshConfig match = SshConfig.parse("""
                 Host one
                     HostName 10.0.0.1
@@ -118,13 +119,13 @@ class SshConfigTest {
                 Match all
                     Port 23
                 """, pattern -> List.of());
-        assertEquals(new SshHost("one", "10.0.0.1", "byhost", "23", "", "", false), match.host("one"));
-        assertEquals(new SshHost("two", "two", "byalias", "23", "", "", false), match.host("two"));
+        assertEquals(new SshHost("one", "10.0.0.1", "byhost", "23", "", "", false), match.resolve("one"));
+        assertEquals(new SshHost("two", "two", "byalias", "23", "", "", false), match.resolve("two"));
     }
 
-    /** Compared with {@code ssh -G} of OpenSSH 9.2, but for the Host without a name, which that refuses. */
+    /** Compared with {@code ssh -G} of OpenSSH 9.2, except for the Host line without a name, which ssh rejects. */
     @Test
-    void aFileThatGrewOverTheYearsIsReadAsSshReadsIt() {
+    void parsesMessyConfigLikeOpenSsh() {
         String text = """
                 \tHOST\t=\t"pi 1"   pi1
                     hostname=192.168.1.21\r
@@ -155,23 +156,23 @@ class SshConfigTest {
                     User everybody
                     IdentityFile none
                 """;
-        SshConfig read = SshConfig.parse(text, new SshConfig.Computer() {
+        SshConfig parsed = SshConfig.parse(text, new SshConfig.LocalSystem() {
             @Override
-            public List<String> texts(String pattern) {
+            public List<String> readFiles(String pattern) {
                 return List.of();
             }
 
             @Override
-            public boolean there(String path) {
+            public boolean fileExists(String path) {
                 return !path.equals("~/.ssh/old key");
             }
         });
         assertEquals(
                 List.of("pi 1", "pi1", "pi2", "gate", "pi3"),
-                read.hosts().stream().map(SshHost::alias).toList());
+                parsed.hosts().stream().map(SshHost::alias).toList());
         assertEquals(
                 new SshHost("pi1", "192.168.1.21", "ann", "2201", "~/.ssh/192.168.1.21-ann-2201_pi1", "", false),
-                read.host("pi1"));
+                parsed.resolve("pi1"));
         assertEquals(
                 new SshHost(
                         "pi2",
@@ -181,38 +182,40 @@ class SshConfigTest {
                         "~/.ssh/pi2",
                         "everybody@gate.example.com:2299",
                         false),
-                read.host("pi2"));
-        assertEquals("everybody@pi2.home.arpa:2299", read.host("gate").jump(), "two that lead through each other end");
-        assertEquals(new SshHost("pi3", "pi3", "everybody", "", "", "", false), read.host("pi3"));
-        assertEquals(List.of("Match !host pi3 user bob", "match exec \"test -e /tmp/away\""), read.unjudged());
+                parsed.resolve("pi2"));
+        assertEquals(
+                "everybody@pi2.home.arpa:2299", parsed.resolve("gate").jump(), "two that lead through each other end");
+        assertEquals(new SshHost("pi3", "pi3", "everybody", "", "", "", false), parsed.resolve("pi3"));
+        assertEquals(
+                List.of("Match !host pi3 user bob", "match exec \"test -e /tmp/away\""), parsed.unsupportedMatches());
     }
 
     @Test
-    void ofSeveralKeysTheFirstCountsWhereNoneIsThere() {
-        SshConfig read = SshConfig.parse("Host a\nIdentityFile %%h/%d/x%z\nIdentityFile ~/b\n", pattern -> List.of());
-        assertEquals("%h/~/x%z", read.host("a").key());
+    void usesFirstOfSeveralIdentityFiles() {
+        SshConfig parsed = SshConfig.parse("Host a\nIdentityFile %%h/%d/x%z\nIdentityFile ~/b\n", pattern -> List.of());
+        assertEquals("%h/~/x%z", parsed.resolve("a").key());
     }
 
     /**
-     * What {@code ssh -v} of OpenSSH 9.2 tries, as root on a computer called vm.home.arpa; but for a variable that is
-     * not there, at which that ends.
+     * The expected paths are those that {@code ssh -v} of OpenSSH 9.2 tries as root on a host named vm.home.arpa,
+     * except for the undefined variable, at which ssh exits.
      */
     @Test
-    void tokensAndVariablesStandForWhatTheManualSays() {
-        SshConfig.Computer computer = new SshConfig.Computer() {
+    void expandsTokensAndEnvironmentVariables() {
+        SshConfig.LocalSystem localSystem = new SshConfig.LocalSystem() {
             @Override
-            public List<String> texts(String pattern) {
+            public List<String> readFiles(String pattern) {
                 return List.of();
             }
 
             @Override
-            public Optional<String> local(char token) {
+            public Optional<String> resolveToken(char token) {
                 return Optional.ofNullable(
                         Map.of('u', "root", 'i', "0", 'l', "vm.home.arpa").get(token));
             }
 
             @Override
-            public Optional<String> variable(String name) {
+            public Optional<String> environmentVariable(String name) {
                 return name.equals("KEYS") ? Optional.of("/media/$keys") : Optional.empty();
             }
         };
@@ -225,13 +228,13 @@ class SshConfigTest {
             {"%d/.ssh/%%u", "~/.ssh/%u"},
             {"~/%C", "~/5a0d7db7e22cc746a100d5241417535a114d227e"},
         }) {
-            SshConfig read = SshConfig.parse(
+            SshConfig parsed = SshConfig.parse(
                     "Host pi\nHostName %h.home.arpa\nPort 2200\nHostKeyAlias nas\nIdentityFile " + path[0]
                             + "\nProxyJump %r@%h-%n-%d\n",
-                    computer);
+                    localSystem);
             assertEquals(
                     new SshHost("pi", "pi.home.arpa", "", "2200", path[1], "root@pi.home.arpa-pi-%d", false),
-                    read.host("pi"));
+                    parsed.resolve("pi"));
         }
         for (String[] agent : new String[][] {
             {"~/agent.sock", "~/agent.sock"},
@@ -242,14 +245,16 @@ class SshConfigTest {
         }) {
             assertEquals(
                     agent[1],
-                    SshConfig.parse("Host pi\nIdentityAgent /of/pi\nHost *\nIdentityAgent " + agent[0] + "\n", computer)
-                            .agent()
+                    SshConfig.parse(
+                                    "Host pi\nIdentityAgent /of/pi\nHost *\nIdentityAgent " + agent[0] + "\n",
+                                    localSystem)
+                            .agentSocket()
                             .orElse(""));
         }
     }
 
     @Test
-    void aWayThroughSeveralHostsOrNoneStaysAsItIs() {
+    void keepsProxyJumpChainsAndHonorsNone() {
         SshConfig jumps = SshConfig.parse(
                 "Host a\nProxyJump one,two\nHost b\nProxyJump none\nHost c\nProxyJump ann@192.168.1.1:2200\nHost *\nProxyJump d\n",
                 pattern -> List.of());
@@ -276,11 +281,12 @@ class SshConfigTest {
                 "ann@@host|-",
                 "$(reboot)|-",
             })
-    void aLineIsReadAsPeopleWriteIt(String line, String expected) {
-        HostLines lines = HostLines.parse("# comment\n\n" + line + "\n");
+    void parsesCommonHostLineFormats(String line, String expected) {
+        SshHostList lines = SshHostList.parse("# comment\n\n" + line + "\n");
         assertEquals(
                 expected,
                 lines.hosts().isEmpty() ? "-" : lines.hosts().getFirst().destination());
-        assertEquals(expected.equals("-") ? List.of(new HostLines.Unread(3, line)) : List.of(), lines.unread());
+        assertEquals(
+                expected.equals("-") ? List.of(new SshHostList.InvalidLine(3, line)) : List.of(), lines.invalidLines());
     }
 }

@@ -10,11 +10,11 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.port.ClusterStore.Saved;
-import dev.hearth.ui.Errand;
-import dev.hearth.ui.Workbench.Prepared;
-import dev.hearth.ui.kit.FakeWorkbench;
-import dev.hearth.ui.kit.Samples;
+import dev.hearth.port.ClusterStore.StoredCluster;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,14 +25,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AutosaveTest {
-    private final FakeWorkbench bench = new FakeWorkbench();
-    private final DraftModel model = new DraftModel(bench::check, ClusterDraft.empty());
-    private final List<Optional<Problem>> heard = new ArrayList<>();
-    private final Autosave autosave = new Autosave(bench, model, Runnable::run, (wait, task) -> () -> {}, heard::add);
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final DraftModel model = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final List<Optional<Problem>> saveResults = new ArrayList<>();
+    private final Autosave autosave =
+            new Autosave(workbench, model, Runnable::run, (delay, task) -> () -> {}, saveResults::add);
     private final FieldModel name = FieldModel.at(model, "name", ClusterDraft::name, ClusterDraft::withName);
 
     @Test
-    void aDraftThatIsTypedOutLeavesNoneOfItsEarlierNames() {
+    void leavesNoIntermediateNamesWhileNameIsTyped() {
         autosave.open(ClusterDraft.empty(), Optional.empty());
         for (String typed : List.of("h", "ho", "home")) {
             type(typed);
@@ -42,9 +43,9 @@ class AutosaveTest {
     }
 
     @Test
-    void aNameThatAnotherClusterHasIsAProblemAtTheFieldAndNothingIsOverwritten() {
-        bench.saved.add(Samples.draft().withName("attic"));
-        autosave.open(Samples.draft(), Optional.empty());
+    void reportsTakenNameAtFieldWithoutOverwriting() {
+        workbench.saved.add(UiSamples.draft().withName("attic"));
+        autosave.open(UiSamples.draft(), Optional.empty());
         autosave.flush();
 
         type("attic");
@@ -57,9 +58,9 @@ class AutosaveTest {
         assertEquals(List.of("attic", "home"), names().stream().distinct().toList());
         model.edit(draft -> draft.withSsh(new ClusterDraft.Ssh("pi", "", "", "", "", "")));
         autosave.flush();
-        assertEquals("pi", bench.saved.getLast().ssh().user());
-        assertEquals("home", bench.saved.getLast().name());
-        assertEquals("admin", bench.saved.getFirst().ssh().user());
+        assertEquals("pi", workbench.saved.getLast().ssh().user());
+        assertEquals("home", workbench.saved.getLast().name());
+        assertEquals("admin", workbench.saved.getFirst().ssh().user());
 
         type("shed");
         assertEquals(Optional.empty(), name.problemProperty().get());
@@ -68,22 +69,22 @@ class AutosaveTest {
     }
 
     @Test
-    void aPlanFileWhoseNameIsTakenIsKeptInAFreePlace() {
-        bench.saved.add(Samples.draft().withName("home"));
-        bench.saved.add(Samples.draft().withName("home-2"));
-        autosave.open(Samples.draft().withSsh(new ClusterDraft.Ssh("pi", "", "", "", "", "")), Optional.empty());
+    void storesPlanFileUnderFreeNameWhenNameIsTaken() {
+        workbench.saved.add(UiSamples.draft().withName("home"));
+        workbench.saved.add(UiSamples.draft().withName("home-2"));
+        autosave.open(UiSamples.draft().withSsh(new ClusterDraft.Ssh("pi", "", "", "", "", "")), Optional.empty());
         autosave.flush();
         assertEquals(List.of("home", "home-2", "home-3"), names());
-        name.show();
+        name.markTouched();
         assertEquals("home-3", name.problemProperty().get().orElseThrow().args().get("kept"));
         assertEquals("home", model.get().name());
-        assertEquals("admin", bench.saved.getFirst().ssh().user());
+        assertEquals("admin", workbench.saved.getFirst().ssh().user());
     }
 
     @Test
-    void aBuiltClusterKeepsItsName() {
-        bench.listed.add(new Saved("home", Samples.NOW, Optional.of(Samples.NOW), 3, Optional.empty()));
-        autosave.open(Samples.draft(), Optional.of(Samples.draft()));
+    void rejectsRenamingBuiltCluster() {
+        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         type("other");
         assertEquals(
                 ProblemCode.CLUSTER_NAME_FIXED,
@@ -95,18 +96,18 @@ class AutosaveTest {
     }
 
     @Test
-    void whatIsOpenedIsNotSavedAgainUntilItChanges() {
-        autosave.open(Samples.draft(), Optional.of(Samples.draft()));
+    void doesNotSaveOpenedDraftUntilItChanges() {
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         autosave.flush();
-        assertEquals(List.of(), bench.saved);
+        assertEquals(List.of(), workbench.saved);
         model.edit(draft -> draft.withAccepted(Set.of("node1/res.mem")));
         autosave.flush();
         assertEquals(List.of("home"), names());
     }
 
     @Test
-    void anotherClusterIsOpenedOnlyWhenTheOneBeforeIsSaved() {
-        autosave.open(Samples.draft(), Optional.of(Samples.draft()));
+    void savesCurrentDraftBeforeOpeningAnother() {
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         model.edit(draft -> draft.withName("moved"));
         autosave.open(ClusterDraft.empty(), Optional.empty());
         autosave.flush();
@@ -114,16 +115,20 @@ class AutosaveTest {
     }
 
     @Test
-    void aFullDiskIsHeardOfAndWhatWasNotSavedIsTriedAgain() {
-        autosave.open(Samples.draft(), Optional.empty());
-        bench.storeProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
+    void reportsFullDiskAndRetries() {
+        autosave.open(UiSamples.draft(), Optional.empty());
+        workbench.storeProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
         autosave.flush();
-        assertEquals(ProblemCode.STORE_UNWRITABLE, heard.getLast().orElseThrow().code());
         assertEquals(
-                "draft", heard.getLast().orElseThrow().args().get("code"), "nobody is told to try what Hearth tries");
-        bench.storeProblem = Optional.empty();
+                ProblemCode.STORE_UNWRITABLE,
+                saveResults.getLast().orElseThrow().code());
+        assertEquals(
+                "draft",
+                saveResults.getLast().orElseThrow().args().get("code"),
+                "nobody is told to try what Hearth tries");
+        workbench.storeProblem = Optional.empty();
         autosave.flush();
-        assertEquals(Optional.empty(), heard.getLast());
+        assertEquals(Optional.empty(), saveResults.getLast());
         assertEquals(List.of("home"), names());
     }
 
@@ -138,85 +143,88 @@ class AutosaveTest {
         "ssh://git@git.example.com/a.git, ssh://git@git.example.com/a.git",
         "git@git.example.com:a.git, git@git.example.com:a.git"
     })
-    void aTokenInAnAddressIsNotSavedWhileItIsTyped(String typed, String saved) {
-        autosave.open(Samples.draft(), Optional.empty());
+    void doesNotSaveTokenTypedIntoRepositoryUrl(String typed, String saved) {
+        autosave.open(UiSamples.draft(), Optional.empty());
         model.edit(draft ->
                 draft.withPlatform(draft.platform().withGit(new ClusterDraft.Git("https", typed, "", "", ""))));
         autosave.flush();
-        assertEquals(saved, bench.saved.getLast().platform().git().place());
-        assertEquals(typed, model.get().platform().git().place());
+        assertEquals(saved, workbench.saved.getLast().platform().git().location());
+        assertEquals(typed, model.get().platform().git().location());
         assertEquals(Optional.empty(), autosave.flush());
-        assertEquals(1, bench.saved.size());
+        assertEquals(1, workbench.saved.size());
     }
 
     @Test
-    void whatATerminalHasStoredIsFollowedAndNotWrittenOver() throws Exception {
-        autosave.open(Samples.draft(), Optional.of(Samples.draft()));
-        assertFalse(model.follow());
-        ClusterDraft theirs = Samples.draft().without("node3");
-        bench.save(theirs);
-        assertTrue(model.follow());
-        assertEquals(theirs, model.get());
-        assertFalse(model.follow());
+    void reloadsExternallyChangedDraftInsteadOfOverwritingIt() throws Exception {
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        assertFalse(model.syncWithStore());
+        ClusterDraft external = UiSamples.draft().withoutNode("node3");
+        workbench.save(external);
+        assertTrue(model.syncWithStore());
+        assertEquals(external, model.get());
+        assertFalse(model.syncWithStore());
         autosave.flush();
-        assertEquals(List.of(theirs), bench.saved);
+        assertEquals(List.of(external), workbench.saved);
     }
 
     @Test
-    void whenBothWereChangedNothingIsOverwrittenUntilTheClusterIsOpenedAgain() throws Exception {
-        autosave.open(Samples.draft(), Optional.of(Samples.draft()));
-        ClusterDraft theirs = Samples.draft().without("node3");
-        bench.save(theirs);
+    void reportsConflictUntilClusterIsReopened() throws Exception {
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        ClusterDraft external = UiSamples.draft().withoutNode("node3");
+        workbench.save(external);
         model.edit(draft -> draft.withAccepted(Set.of("node1/res.mem")));
-        ClusterDraft mine = model.get();
+        ClusterDraft local = model.get();
         assertEquals(ProblemCode.STORE_CHANGED, autosave.flush().orElseThrow().code());
-        assertEquals(ProblemCode.STORE_CHANGED, heard.getLast().orElseThrow().code());
+        assertEquals(
+                ProblemCode.STORE_CHANGED, saveResults.getLast().orElseThrow().code());
         assertEquals(
                 ProblemCode.STORE_CHANGED,
-                assertThrows(ProblemException.class, model::follow).problem().code());
-        assertEquals(mine, model.get());
-        autosave.open(theirs, Optional.of(theirs));
+                assertThrows(ProblemException.class, model::syncWithStore)
+                        .problem()
+                        .code());
+        assertEquals(local, model.get());
+        autosave.open(external, Optional.of(external));
         assertEquals(Optional.empty(), autosave.flush());
-        assertEquals(List.of(theirs), bench.saved);
+        assertEquals(List.of(external), workbench.saved);
     }
 
     @Test
-    void anOldPlanIsNotRunOnceTheStoredOneIsAnother() throws Exception {
-        autosave.open(Samples.draft(), Optional.of(Samples.draft()));
-        Prepared old = bench.prepare(model.spec().orElseThrow());
+    void rejectsStalePlanAfterStoredDraftChanges() throws Exception {
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        PreparedPlan old = workbench.prepare(model.spec().orElseThrow());
         model.preparedProperty().set(Optional.of(old));
-        model.stillHolds(old);
-        bench.save(Samples.draft().without("node3"));
+        model.requireCurrent(old);
+        workbench.save(UiSamples.draft().withoutNode("node3"));
         for (int retry = 0; retry < 2; retry++) {
             assertEquals(
                     ProblemCode.STORE_CHANGED,
-                    assertThrows(ProblemException.class, () -> model.stillHolds(old))
+                    assertThrows(ProblemException.class, () -> model.requireCurrent(old))
                             .problem()
                             .code());
         }
-        model.stillHolds(old.as(Errand.REMOVAL));
+        model.requireCurrent(old.withOperation(OperationType.REMOVAL));
     }
 
     @Test
-    void aPlanFileBecomesTheClustersPlanWithItsRun() throws Exception {
-        ClusterDraft file = Samples.draft().withAccepted(Set.of("node1/res.mem"));
-        autosave.open(file, Optional.of(Samples.draft()));
+    void storesOpenedPlanFileWhenItIsRun() throws Exception {
+        ClusterDraft file = UiSamples.draft().withAccepted(Set.of("node1/res.mem"));
+        autosave.open(file, Optional.of(UiSamples.draft()));
         autosave.flush();
-        assertFalse(model.follow());
-        assertEquals(List.of(), bench.saved);
-        Prepared plan = bench.prepare(model.spec().orElseThrow());
+        assertFalse(model.syncWithStore());
+        assertEquals(List.of(), workbench.saved);
+        PreparedPlan plan = workbench.prepare(model.spec().orElseThrow());
         model.preparedProperty().set(Optional.of(plan));
-        model.stillHolds(plan);
-        assertEquals(List.of(file), bench.saved);
+        model.requireCurrent(plan);
+        assertEquals(List.of(file), workbench.saved);
     }
 
     private void type(String text) {
         name.textProperty().set(text);
-        name.show();
+        name.markTouched();
         autosave.flush();
     }
 
     private List<String> names() {
-        return bench.saved.stream().map(ClusterDraft::name).toList();
+        return workbench.saved.stream().map(ClusterDraft::name).toList();
     }
 }

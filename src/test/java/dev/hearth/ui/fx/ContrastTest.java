@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Every word can be read on its ground, in both themes: at least 4.5 to 1 (WCAG 2.2, 1.4.3). */
+/** Checks that text has a contrast ratio of at least 4.5:1 against its background in both themes (WCAG 2.2, 1.4.3). */
 class ContrastTest {
-    private static final double LEAST = 4.5;
-    private static final List<String> GROUNDS =
+    private static final double MIN_CONTRAST = 4.5;
+    private static final List<String> BACKGROUNDS =
             List.of("-color-bg-default", "-color-bg-subtle", "-color-bg-inset", "-hearth-page", "-hearth-card");
     private static final List<String> STATES = List.of("running", "done", "needed", "warn", "failed", "skipped");
     private static final List<String> OWNERS =
             List.of("network", "gateway", "dns", "desktop", "node", "vip", "pool", "traefik", "conflict");
 
-    /** Texts by the grounds that they stand on. */
+    /** Returns each text colour with the backgrounds that it is used on. */
     private static Map<String, List<String>> pairs() {
         Map<String, List<String>> pairs = new LinkedHashMap<>();
         for (String text : List.of("-color-fg-default", "-color-fg-muted", "-color-accent-fg")) {
-            pairs.put(text, new ArrayList<>(GROUNDS));
+            pairs.put(text, new ArrayList<>(BACKGROUNDS));
         }
         pairs.get("-color-accent-fg").add("-color-accent-subtle");
         for (String text : List.of("-color-fg-default", "-color-fg-muted")) {
@@ -31,7 +31,7 @@ class ContrastTest {
                 pairs.get(text).add("-hearth-" + state + "-bg");
             }
         }
-        // How well nodes reach each other.
+        // Backgrounds of the node connectivity matrix.
         pairs.get("-color-fg-default")
                 .addAll(List.of(
                         "-color-success-subtle",
@@ -41,10 +41,10 @@ class ContrastTest {
         pairs.get("-color-fg-muted").addAll(List.of("-hearth-owner-free", "-color-accent-subtle"));
         pairs.get("-color-fg-default").addAll(List.of("-color-neutral-muted", "-hearth-chosen"));
         pairs.put("-color-fg-subtle", List.of("-color-bg-default"));
-        List<String> grounds = List.of("-color-bg-default", "-color-bg-subtle", "-hearth-page");
-        pairs.put("-hearth-waiting", grounds);
+        List<String> backgrounds = List.of("-color-bg-default", "-color-bg-subtle", "-hearth-page");
+        pairs.put("-hearth-waiting", backgrounds);
         for (String state : STATES) {
-            pairs.put("-hearth-" + state, new ArrayList<>(grounds));
+            pairs.put("-hearth-" + state, new ArrayList<>(backgrounds));
             pairs.get("-hearth-" + state).add("-hearth-" + state + "-bg");
         }
         pairs.put(
@@ -58,31 +58,31 @@ class ContrastTest {
     }
 
     @Test
-    void everyWordCanBeReadOnItsGround() throws IOException {
-        List<String> faint = new ArrayList<>();
+    void allTextColoursMeetMinimumContrast() throws IOException {
+        List<String> violations = new ArrayList<>();
         for (Theme theme : Theme.values()) {
             StyleColours colours = StyleColours.of(theme);
-            double least = 21;
-            String where = "";
+            double lowest = 21;
+            String lowestPair = "";
             for (Map.Entry<String, List<String>> pair : pairs().entrySet()) {
-                for (String ground : pair.getValue()) {
-                    double contrast = colours.contrast(pair.getKey(), ground);
-                    if (contrast < LEAST) {
-                        faint.add("%s: %s on %s %.2f".formatted(theme, pair.getKey(), ground, contrast));
+                for (String background : pair.getValue()) {
+                    double contrast = colours.contrast(pair.getKey(), background);
+                    if (contrast < MIN_CONTRAST) {
+                        violations.add("%s: %s on %s %.2f".formatted(theme, pair.getKey(), background, contrast));
                     }
-                    if (contrast < least) {
-                        least = contrast;
-                        where = pair.getKey() + " on " + ground;
+                    if (contrast < lowest) {
+                        lowest = contrast;
+                        lowestPair = pair.getKey() + " on " + background;
                     }
                 }
             }
-            System.out.printf("contrast in %s: at least %.2f (%s)%n", theme, least, where);
+            System.out.printf("contrast in %s: at least %.2f (%s)%n", theme, lowest, lowestPair);
         }
-        assertEquals(List.of(), faint);
+        assertEquals(List.of(), violations);
     }
 
     @Test
-    void contrastIsThatOfTheSpecification() throws IOException {
+    void computesContrastAsSpecifiedByWcag() throws IOException {
         StyleColours colours = StyleColours.of(Theme.LIGHT);
         assertEquals(21, colours.contrast("#000000", "#ffffff"), 0.01);
         assertEquals(4.54, colours.contrast("#767676", "#ffffff"), 0.01);

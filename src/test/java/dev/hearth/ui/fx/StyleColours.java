@@ -11,21 +11,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javafx.scene.paint.Color;
 
-/** The colours of a theme by their names, as its style sheets define them: Primer's, and Hearth's on top. */
+/** Resolves the named colours of a theme from its stylesheets: Primer's, overridden by Hearth's. */
 final class StyleColours {
-    private static final Pattern DEFINED = Pattern.compile("(-[a-z][\\w-]*)\\s*:\\s*([^;]+);");
-    private final Map<String, String> defined = new HashMap<>();
+    private static final Pattern DEFINITION = Pattern.compile("(-[a-z][\\w-]*)\\s*:\\s*([^;]+);");
+    private final Map<String, String> definitions = new HashMap<>();
 
     private StyleColours() {}
 
     static StyleColours of(Theme theme) throws IOException {
         StyleColours colours = new StyleColours();
-        colours.take(
+        colours.parseBlock(
                 read("/atlantafx/base/theme/primer-" + (theme == Theme.LIGHT ? "light" : "dark") + ".css"), ".root");
-        String own = read("/dev/hearth/ui/hearth.css");
-        colours.take(own, ".root.hearth");
+        String hearthCss = read("/dev/hearth/ui/hearth.css");
+        colours.parseBlock(hearthCss, ".root.hearth");
         if (theme == Theme.DARK) {
-            colours.take(own, ".root.hearth-dark");
+            colours.parseBlock(hearthCss, ".root.hearth-dark");
         }
         return colours;
     }
@@ -36,42 +36,42 @@ final class StyleColours {
         }
     }
 
-    private void take(String sheet, String selector) {
+    private void parseBlock(String sheet, String selector) {
         Matcher block = Pattern.compile("(?m)^" + Pattern.quote(selector) + " \\{([^}]*)}")
                 .matcher(sheet);
         if (!block.find()) {
             throw new AssertionError("no " + selector);
         }
-        Matcher colour = DEFINED.matcher(block.group(1));
+        Matcher colour = DEFINITION.matcher(block.group(1));
         while (colour.find()) {
-            defined.put(colour.group(1), colour.group(2).strip());
+            definitions.put(colour.group(1), colour.group(2).strip());
         }
     }
 
-    /** A name, which may stand for another one, or a colour itself. */
+    /** Resolves a colour literal or a name, which may refer to another name. */
     Color colour(String name) {
         String value = name;
         while (value.startsWith("-")) {
-            String known = value;
-            value = Objects.requireNonNull(defined.get(known), () -> "no colour " + known);
+            String reference = value;
+            value = Objects.requireNonNull(definitions.get(reference), () -> "no colour " + reference);
         }
         return Color.web(value);
     }
 
     /**
-     * How well a colour can be told from its ground, 1 to 21 (WCAG 2.2, "contrast ratio"). What is seen through lies on
-     * the page.
+     * Returns the contrast ratio from 1 to 21, as defined by WCAG 2.2. Translucent backgrounds are blended with the
+     * page colour.
      */
-    double contrast(String text, String ground) {
+    double contrast(String text, String background) {
         Color page = colour("-color-bg-default");
-        Color under = over(colour(ground), page);
-        double first = luminance(over(colour(text), under));
-        double second = luminance(under);
+        Color opaqueBackground = blend(colour(background), page);
+        double first = luminance(blend(colour(text), opaqueBackground));
+        double second = luminance(opaqueBackground);
         return (Math.max(first, second) + 0.05) / (Math.min(first, second) + 0.05);
     }
 
-    private static Color over(Color colour, Color ground) {
-        return ground.interpolate(
+    private static Color blend(Color colour, Color background) {
+        return background.interpolate(
                 new Color(colour.getRed(), colour.getGreen(), colour.getBlue(), 1), colour.getOpacity());
     }
 
@@ -81,7 +81,7 @@ final class StyleColours {
                 + 0.0722 * linear(colour.getBlue());
     }
 
-    private static double linear(double part) {
-        return part <= 0.04045 ? part / 12.92 : Math.pow((part + 0.055) / 1.055, 2.4);
+    private static double linear(double channel) {
+        return channel <= 0.04045 ? channel / 12.92 : Math.pow((channel + 0.055) / 1.055, 2.4);
     }
 }

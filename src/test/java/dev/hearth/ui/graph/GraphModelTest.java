@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 class GraphModelTest {
     @Test
-    void groupsTheRecipeByComponentAndNode() {
-        GraphModel model = GraphModel.of(SamplePlan.servers(3));
+    void groupsStepsByComponentAndNode() {
+        GraphModel model = GraphModel.of(SamplePlans.servers(3));
         assertEquals(List.of("cluster", "node1", "node2", "node3"), model.lanes());
         assertEquals(
                 new TreeSet<>(List.of(
@@ -39,10 +39,10 @@ class GraphModelTest {
     }
 
     @Test
-    void leavesOutWhatFollows() {
-        GraphModel model = GraphModel.of(SamplePlan.servers(3));
+    void omitsImpliedLinks() {
+        GraphModel model = GraphModel.of(SamplePlans.servers(3));
         List<String> links = model.links().stream()
-                .map(link -> name(model, link.from()) + ">" + name(model, link.to()) + (link.hard() ? "" : "?"))
+                .map(link -> name(model, link.from()) + ">" + name(model, link.to()) + (link.isHard() ? "" : "?"))
                 .toList();
         assertTrue(links.contains("kube-vip@cluster>join@node2"), links.toString());
         assertTrue(links.contains("k3s@node1#2>kube-vip@cluster?"), links.toString());
@@ -51,56 +51,61 @@ class GraphModelTest {
     }
 
     @Test
-    void tellsHardFromGuidance() {
-        Link both = new Link(0, 1, Edge.Strength.HARD, List.of("edge.a"));
-        Link advice = new Link(1, 2, Edge.Strength.GUIDANCE, List.of("edge.b"));
-        Link far = new Link(0, 2, Edge.Strength.HARD, List.of("edge.c"));
+    void keepsHardLinkImpliedOnlyByRecommendedLinks() {
+        GroupLink hard = new GroupLink(0, 1, Edge.Strength.HARD, List.of("edge.a"));
+        GroupLink recommended = new GroupLink(1, 2, Edge.Strength.GUIDANCE, List.of("edge.b"));
+        GroupLink hardShortcut = new GroupLink(0, 2, Edge.Strength.HARD, List.of("edge.c"));
         assertEquals(
-                List.of(both, advice, far),
-                Reduction.of(List.of(both, advice, far), false),
+                List.of(hard, recommended, hardShortcut),
+                TransitiveReduction.of(List.of(hard, recommended, hardShortcut), false),
                 "guidance does not stand in for a hard link");
-        assertEquals(List.of(both, advice), Reduction.of(List.of(both, advice, far), true), "unless it holds");
-        Link farAdvice = new Link(0, 2, Edge.Strength.GUIDANCE, List.of("edge.c"));
-        assertEquals(List.of(both, advice), Reduction.of(List.of(both, advice, farAdvice), false));
+        assertEquals(
+                List.of(hard, recommended),
+                TransitiveReduction.of(List.of(hard, recommended, hardShortcut), true),
+                "unless it holds");
+        GroupLink recommendedShortcut = new GroupLink(0, 2, Edge.Strength.GUIDANCE, List.of("edge.c"));
+        assertEquals(
+                List.of(hard, recommended),
+                TransitiveReduction.of(List.of(hard, recommended, recommendedShortcut), false));
     }
 
     @Test
-    void everyRandomPlanBecomesGroupsWithoutCircles() {
+    void groupsRandomPlansWithoutCycles() {
         for (long seed = 0; seed < 300; seed++) {
-            Plan plan = SamplePlan.random(seed, 2 + (int) (seed % 60));
+            Plan plan = SamplePlans.random(seed, 2 + (int) (seed % 60));
             GraphModel model = GraphModel.of(plan);
-            String where = "seed " + seed;
+            String context = "seed " + seed;
             BitSet seen = new BitSet();
-            for (Group group : model.groups()) {
-                assertEquals(group, model.groups().get(group.index()), where);
+            for (StepGroup group : model.groups()) {
+                assertEquals(group, model.groups().get(group.index()), context);
                 for (int step : group.steps()) {
-                    assertFalse(seen.get(step), where);
+                    assertFalse(seen.get(step), context);
                     seen.set(step);
-                    assertEquals(group, model.groupOf(step), where);
-                    assertEquals(group.component(), plan.info(step).component(), where);
-                    assertEquals(group.lane(), GraphModel.lane(plan.info(step)), where);
+                    assertEquals(group, model.groupOf(step), context);
+                    assertEquals(group.component(), plan.info(step).component(), context);
+                    assertEquals(group.lane(), GraphModel.lane(plan.info(step)), context);
                 }
             }
-            assertEquals(plan.size(), seen.cardinality(), where);
-            for (Link link : model.links()) {
-                assertTrue(link.from() < link.to(), where + " " + link);
+            assertEquals(plan.size(), seen.cardinality(), context);
+            for (GroupLink link : model.links()) {
+                assertTrue(link.from() < link.to(), context + " " + link);
             }
             for (int step = 0; step < plan.size(); step++) {
                 int group = model.groupOf(step).index();
                 for (Edge edge : plan.info(step).edges()) {
-                    int from =
-                            model.groupOf(plan.ordinal(edge.on()).orElseThrow()).index();
+                    int from = model.groupOf(plan.ordinal(edge.dependency()).orElseThrow())
+                            .index();
                     assertTrue(
                             from == group || model.upstream(group).get(from),
-                            where + ": reduction lost " + from + " before " + group);
-                    assertTrue(from == group || model.downstream(from).get(group), where);
+                            context + ": reduction lost " + from + " before " + group);
+                    assertTrue(from == group || model.downstream(from).get(group), context);
                 }
             }
         }
     }
 
     private static String name(GraphModel model, int group) {
-        Group named = model.groups().get(group);
+        StepGroup named = model.groups().get(group);
         return named.component() + "@" + named.lane() + (named.part() == 1 ? "" : "#" + named.part());
     }
 }

@@ -6,54 +6,55 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.ui.graph.GraphLayout.Area;
-import dev.hearth.ui.graph.GraphLayout.Kind;
+import dev.hearth.ui.graph.GraphLayout.Input;
 import dev.hearth.ui.graph.GraphLayout.Line;
-import dev.hearth.ui.graph.GraphLayout.Placed;
+import dev.hearth.ui.graph.GraphLayout.LineKind;
 import dev.hearth.ui.graph.GraphLayout.Point;
+import dev.hearth.ui.graph.GraphLayout.Result;
 import dev.hearth.ui.graph.GraphLayout.Size;
-import dev.hearth.ui.graph.GraphLayout.Sketch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Laws that hold for every picture, and one picture that somebody has looked at. */
+/** Checks invariants of every layout, and compares one layout with an approved rendering. */
 class LaneLayoutTest {
     private final GraphLayout layout = new LaneLayout();
 
     @Test
-    void everyRandomPlanKeepsTheLaws() {
+    void satisfiesInvariantsForRandomPlans() {
         for (long seed = 0; seed < 400; seed++) {
             Random random = new Random(seed);
-            GraphModel model = GraphModel.of(SamplePlan.random(seed, 2 + random.nextInt(80)));
-            Sketch sketch = sketch(model, random);
-            Placed placed = layout.place(sketch);
-            assertEquals(placed, layout.place(sketch), "seed " + seed + ": the same question has the same answer");
-            keepsTheLaws(sketch, placed, "seed " + seed);
+            GraphModel model = GraphModel.of(SamplePlans.random(seed, 2 + random.nextInt(80)));
+            Input input = layoutInput(model, random);
+            Result result = layout.layOut(input);
+            assertEquals(result, layout.layOut(input), "seed " + seed + ": the same question has the same answer");
+            assertInvariants(input, result, "seed " + seed);
         }
     }
 
     @Test
-    void recipesKeepTheLaws() {
+    void satisfiesInvariantsForBuildPlans() {
         for (int servers = 1; servers <= 9; servers++) {
-            Sketch sketch = sketch(GraphModel.of(SamplePlan.servers(servers)), new Random(0));
-            keepsTheLaws(sketch, layout.place(sketch), servers + " servers");
+            Input input = layoutInput(GraphModel.of(SamplePlans.servers(servers)), new Random(0));
+            assertInvariants(input, layout.layOut(input), servers + " servers");
         }
     }
 
     @Test
-    void looksAsApproved() throws Exception {
-        GraphModel model = GraphModel.of(SamplePlan.servers(3));
-        Sketch sketch = model.sketch(
+    void matchesApprovedRendering() throws Exception {
+        GraphModel model = GraphModel.of(SamplePlans.servers(3));
+        Input input = model.layoutInput(
                 model.groups().stream().map(group -> new Size(112, 48)).toList());
-        String picture = TextPicture.of(model, layout.place(sketch));
+        String rendering = LayoutTextRenderer.render(model, layout.layOut(input));
         Path approved = Path.of("src/test/resources/dev/hearth/ui/graph/three-servers.txt");
-        assertEquals(Files.readString(approved), picture, "look at it, and when it is better, put it into " + approved);
+        assertEquals(
+                Files.readString(approved), rendering, "look at it, and when it is better, put it into " + approved);
     }
 
-    private static Sketch sketch(GraphModel model, Random random) {
-        return model.sketch(model.groups().stream()
+    private static Input layoutInput(GraphModel model, Random random) {
+        return model.layoutInput(model.groups().stream()
                 .map(group -> new Size(100 + random.nextInt(40), random.nextInt(4) == 0 ? 150 : 48))
                 .toList());
     }
@@ -65,70 +66,70 @@ class LaneLayoutTest {
                 && other.y() < one.bottom();
     }
 
-    private static void keepsTheLaws(Sketch sketch, Placed placed, String where) {
-        for (int a = 0; a < placed.boxes().size(); a++) {
-            Area box = placed.boxes().get(a);
-            Area last = placed.lanes().getLast();
-            // The first lane may go on below the others.
-            Area lane =
-                    sketch.boxes().get(a).lane() == 0 && placed.lanes().size() > sketch.lanes() && box.y() >= last.y()
-                            ? last
-                            : placed.lanes().get(sketch.boxes().get(a).lane());
+    private static void assertInvariants(Input input, Result result, String context) {
+        for (int a = 0; a < result.boxes().size(); a++) {
+            Area box = result.boxes().get(a);
+            Area last = result.lanes().getLast();
+            // The first lane may wrap below the others.
+            Area lane = input.boxes().get(a).lane() == 0 && result.lanes().size() > input.lanes() && box.y() >= last.y()
+                    ? last
+                    : result.lanes().get(input.boxes().get(a).lane());
             assertTrue(
-                    box.y() >= lane.y() && box.bottom() <= lane.bottom() && box.right() <= placed.width(),
-                    where + ": box " + a + " leaves its lane");
+                    box.y() >= lane.y() && box.bottom() <= lane.bottom() && box.right() <= result.width(),
+                    context + ": box " + a + " leaves its lane");
             for (int b = 0; b < a; b++) {
-                assertFalse(overlap(box, placed.boxes().get(b)), where + ": boxes " + a + " and " + b + " overlap");
+                assertFalse(overlap(box, result.boxes().get(b)), context + ": boxes " + a + " and " + b + " overlap");
             }
         }
-        for (int i = 1; i < placed.lanes().size(); i++) {
+        for (int i = 1; i < result.lanes().size(); i++) {
             assertTrue(
-                    placed.lanes().get(i - 1).bottom() <= placed.lanes().get(i).y(), where + ": lane " + i);
+                    result.lanes().get(i - 1).bottom() <= result.lanes().get(i).y(), context + ": lane " + i);
         }
-        for (int i = 0; i < placed.ways().size(); i++) {
-            keepsTheLaws(
-                    sketch.links().get(i),
-                    placed.ways().get(i),
-                    placed,
-                    where + ": line " + sketch.links().get(i));
+        for (int i = 0; i < result.paths().size(); i++) {
+            assertInvariants(
+                    input.links().get(i),
+                    result.paths().get(i),
+                    result,
+                    context + ": line " + input.links().get(i));
         }
     }
 
-    private static void keepsTheLaws(Line line, List<Point> way, Placed placed, String where) {
-        Area from = placed.boxes().get(line.from());
-        Area to = placed.boxes().get(line.to());
-        if (from.x() == to.x() && from.y() < to.y() && line.kind() == Kind.TURN) {
+    private static void assertInvariants(Line line, List<Point> path, Result result, String context) {
+        Area from = result.boxes().get(line.from());
+        Area to = result.boxes().get(line.to());
+        if (from.x() == to.x() && from.y() < to.y() && line.kind() == LineKind.SEQUENTIAL) {
             assertEquals(
                     List.of(
                             new Point(from.x() + from.width() / 2, from.bottom()),
                             new Point(to.x() + to.width() / 2, to.y())),
-                    way,
-                    where);
+                    path,
+                    context);
             return;
         }
-        boolean back = to.x() < from.right();
-        assertTrue(!back || to.y() >= placed.lanes().getLast().y(), where + " goes back but for a new line");
-        assertEquals(from.right(), way.getFirst().x(), where);
-        assertEquals(to.x(), way.getLast().x(), where);
+        boolean backward = to.x() < from.right();
+        assertTrue(!backward || to.y() >= result.lanes().getLast().y(), context + " goes back but for a new line");
+        assertEquals(from.right(), path.getFirst().x(), context);
+        assertEquals(to.x(), path.getLast().x(), context);
         assertTrue(
-                from.y() < way.getFirst().y() && way.getFirst().y() < from.bottom(), where + " starts beside its box");
-        assertTrue(to.y() < way.getLast().y() && way.getLast().y() < to.bottom(), where + " ends beside its box");
-        assertTrue(way.getLast().x() - way.get(way.size() - 2).x() >= 14, where + " has no room for its arrow");
-        for (int i = 1; i < way.size(); i++) {
-            Point a = way.get(i - 1);
-            Point b = way.get(i);
-            assertTrue(a.x() <= b.x() || back, where + " goes back");
-            assertTrue(a.x() == b.x() || a.y() == b.y(), where + " is crooked");
-            Area stretch = new Area(
+                from.y() < path.getFirst().y() && path.getFirst().y() < from.bottom(),
+                context + " starts beside its box");
+        assertTrue(to.y() < path.getLast().y() && path.getLast().y() < to.bottom(), context + " ends beside its box");
+        assertTrue(path.getLast().x() - path.get(path.size() - 2).x() >= 14, context + " has no room for its arrow");
+        for (int i = 1; i < path.size(); i++) {
+            Point a = path.get(i - 1);
+            Point b = path.get(i);
+            assertTrue(a.x() <= b.x() || backward, context + " goes back");
+            assertTrue(a.x() == b.x() || a.y() == b.y(), context + " is crooked");
+            Area segment = new Area(
                     Math.min(a.x(), b.x()), Math.min(a.y(), b.y()), Math.abs(b.x() - a.x()), Math.abs(a.y() - b.y()));
-            for (Area box : placed.boxes()) {
-                boolean through = box.x() < stretch.right()
-                        && stretch.x() < box.right()
-                        && box.y() <= stretch.bottom()
-                        && stretch.y() <= box.bottom();
-                assertFalse(through, where + " runs through " + box);
+            for (Area box : result.boxes()) {
+                boolean through = box.x() < segment.right()
+                        && segment.x() < box.right()
+                        && box.y() <= segment.bottom()
+                        && segment.y() <= box.bottom();
+                assertFalse(through, context + " runs through " + box);
             }
-            assertTrue(b.y() >= 0 && b.y() <= placed.height(), where + " leaves the picture");
+            assertTrue(b.y() >= 0 && b.y() <= result.height(), context + " leaves the picture");
         }
     }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.kit.FakeWorkbench;
+import dev.hearth.ui.testing.FakeWorkbench;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.SimpleObjectProperty;
@@ -14,12 +14,12 @@ import javafx.beans.value.ObservableValue;
 import org.junit.jupiter.api.Test;
 
 class WizardViewModelTest {
-    private final List<PageId> left = new ArrayList<>();
+    private final List<PageId> leftPages = new ArrayList<>();
 
-    private final class Page implements PageLogic {
+    private final class StubPageModel implements PageModel {
         private final PageId id;
 
-        Page(PageId id) {
+        StubPageModel(PageId id) {
             this.id = id;
         }
 
@@ -34,33 +34,33 @@ class WizardViewModelTest {
         }
 
         @Override
-        public void left() {
-            left.add(id);
+        public void onLeave() {
+            leftPages.add(id);
         }
     }
 
     @Test
-    void aPageHearsThatItIsLeftForANewBeginningToo() {
+    void notifiesCurrentPageOnRestart() {
         WizardViewModel wizard = new WizardViewModel(
                 new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()),
-                List.of(new Page(PageId.WELCOME), new Page(PageId.RUN)));
-        wizard.lead(PageId.RUN);
+                List.of(new StubPageModel(PageId.WELCOME), new StubPageModel(PageId.RUN)));
+        wizard.navigateTo(PageId.RUN);
         wizard.restart(PageId.WELCOME);
-        assertEquals(List.of(PageId.WELCOME, PageId.RUN), left);
+        assertEquals(List.of(PageId.WELCOME, PageId.RUN), leftPages);
     }
 
     @Test
-    void aClusterThatStandsWasBuilt() {
+    void marksRunPageValidForExistingCluster() {
         WizardViewModel wizard = new WizardViewModel(
                 new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()),
                 List.of(
-                        new Page(PageId.REVIEW),
-                        new Page(PageId.RUN),
-                        new Page(PageId.DONE),
-                        new Page(PageId.CLUSTER)));
+                        new StubPageModel(PageId.REVIEW),
+                        new StubPageModel(PageId.RUN),
+                        new StubPageModel(PageId.DONE),
+                        new StubPageModel(PageId.CLUSTER)));
         wizard.reopen(List.of(PageId.REVIEW), PageId.REVIEW);
-        assertEquals(StepState.EMPTY, wizard.stateOf(PageId.RUN).get());
+        assertEquals(PageStatus.EMPTY, wizard.stateOf(PageId.RUN).get());
         wizard.reopen(List.of(PageId.REVIEW, PageId.DONE), PageId.CLUSTER);
-        assertEquals(StepState.VALID, wizard.stateOf(PageId.RUN).get());
+        assertEquals(PageStatus.VALID, wizard.stateOf(PageId.RUN).get());
     }
 }

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.certificates;
 
-import dev.hearth.domain.problem.Field;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.ChoiceRow;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Columns;
-import dev.hearth.ui.component.Escape;
-import dev.hearth.ui.component.PageScroll;
-import dev.hearth.ui.component.Words;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.ChoiceRow;
+import dev.hearth.ui.control.EscapeKey;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.PageScrollPanes;
+import dev.hearth.ui.control.ResponsiveColumns;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.wizard.Desktop;
-import dev.hearth.ui.wizard.Page;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.time.InstantSource;
 import java.util.List;
 import javafx.scene.Node;
@@ -24,67 +24,71 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** What is built and under which names at the left; how to get a credential and a rehearsal of it at the right. */
-public final class CertificatesPage implements Page {
-    /** Form and guide side by side, in pixels. */
-    private static final double BOTH = 930;
+/**
+ * The Certificates page: scope and domain settings on the left, instructions and a test for the DNS credentials on the
+ * right.
+ */
+public final class CertificatesPage implements WizardPage {
+    /** Minimum width in pixels at which the form and the instructions are shown side by side. */
+    private static final double TWO_COLUMN_MIN_WIDTH = 930;
 
     private final CertificatesViewModel model;
-    private final NamesCard names;
-    private final ServicesCard services;
-    private final RehearsalCard rehearsal;
+    private final CertificateIssuerCard names;
+    private final ExternalServicesCard services;
+    private final DnsCredentialTestCard credentialTest;
     private final ChoiceRow scope;
     private final Region view;
 
-    public CertificatesPage(CertificatesViewModel model, Texts texts, InstantSource clock, Desktop desktop) {
+    public CertificatesPage(CertificatesViewModel model, Texts texts, InstantSource clock, DesktopIntegration desktop) {
         this.model = model;
         scope = new ChoiceRow(model.field("scope"), "scope", texts, "platform", "control-plane");
-        Label what = Words.of("", "h-muted", "h-small");
-        what.textProperty()
-                .bind(model.platformProperty()
-                        .map(all -> texts.get(all ? "scope.platform.what" : "scope.control-plane.what")));
-        Card whole = new Card(Icon.CLUSTER, texts.get("scope.title"), scope, what);
-        whole.setSpacing(8);
-        names = new NamesCard(model, texts);
-        services = new ServicesCard(model.services(), texts);
-        rehearsal = new RehearsalCard(model, texts, clock);
-        VBox left = new Column(16, whole, names, services);
-        GuideCard guide = new GuideCard(model, texts, desktop);
-        VBox right = new Column(16, guide, rehearsal);
+        Label scopeHint = Labels.wrapping("", "h-muted", "h-small");
+        scopeHint
+                .textProperty()
+                .bind(model.platformEnabledProperty()
+                        .map(wanted -> texts.get(wanted ? "scope.platform.what" : "scope.control-plane.what")));
+        Card scopeCard = new Card(Icon.CLUSTER, texts.get("scope.title"), scope, scopeHint);
+        scopeCard.setSpacing(8);
+        names = new CertificateIssuerCard(model, texts);
+        services = new ExternalServicesCard(model.services(), texts);
+        credentialTest = new DnsCredentialTestCard(model, texts, clock);
+        VBox left = new CachingVBox(16, scopeCard, names, services);
+        DnsCredentialHelpCard guide = new DnsCredentialHelpCard(model, texts, desktop);
+        VBox right = new CachingVBox(16, guide, credentialTest);
         left.setPrefWidth(560);
         left.setMinWidth(520);
         right.setPrefWidth(440);
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
-        // Greyed, not gone: what was entered is kept.
+        // Disable these parts instead of hiding them, because their values are kept.
         for (Node part : List.of(names, services, right)) {
-            part.disableProperty().bind(model.platformProperty().map(all -> !all));
+            part.disableProperty().bind(model.platformEnabledProperty().map(wanted -> !wanted));
         }
-        view = PageScroll.around(new Columns(left, right, BOTH));
-        Escape.in(view, model.rehearsal()::stop);
+        view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
+        EscapeKey.install(view, model.credentialTest()::stop);
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 
     @Override
     public Node view() {
-        rehearsal.tick();
+        credentialTest.updateAge();
         return view;
     }
 
     @Override
-    public void focus(Field field) {
-        if (field.path().equals(RehearsalFields.REHEARSAL)) {
-            rehearsal.focusFirst();
+    public void focus(FieldPath field) {
+        if (field.path().equals(DnsProblemFields.CREDENTIAL_TEST)) {
+            credentialTest.focusFirst();
         } else if (!names.focus(field) && !services.focus(field)) {
             focusFirst();
         }
     }
 
-    /** On what is chosen now. */
+    /** Focuses the selected scope. */
     @Override
     public void focusFirst() {
         scope.lookupAll(".toggle-button").stream()

@@ -3,14 +3,14 @@ package dev.hearth.ui.page.certificates;
 
 import dev.hearth.domain.cluster.ClusterDraft.Certificates;
 import dev.hearth.domain.platform.PlatformSpec;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,46 +20,50 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
 /**
- * What is built at all, under which domain, and who signs its certificate. What is not chosen is kept as it was typed.
+ * Edits the installation scope, the domain and the certificate issuer. Values entered for options that are not selected
+ * are kept.
  */
-public final class CertificatesViewModel implements PageLogic {
+public final class CertificatesViewModel implements PageModel {
     static final String CREDENTIAL = "certificates.credential";
     private final PageContext context;
     private final DraftModel model;
     private final Map<String, FieldModel> fields;
-    private final Credentials credentials;
-    private final RehearsalViewModel rehearsal;
-    private final ServicesViewModel services;
+    private final DnsCredentialInput credentials;
+    private final DnsCredentialTestViewModel credentialTest;
+    private final ExternalServicesViewModel services;
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Provider> provider = new ReadOnlyObjectWrapper<>(Provider.PRIVATE_CA);
+    private final ReadOnlyObjectWrapper<DnsProviderOption> provider =
+            new ReadOnlyObjectWrapper<>(DnsProviderOption.PRIVATE_CA);
 
     public CertificatesViewModel(PageContext context) {
         this.context = context;
         this.model = context.draft();
-        this.credentials = new Credentials(context.bench().secrets());
-        this.rehearsal = new RehearsalViewModel(context, credentials);
-        this.services = new ServicesViewModel(model);
-        this.fields = new PlatformLens(model).fields();
+        this.credentials = new DnsCredentialInput(context.workbench().secrets());
+        this.credentialTest = new DnsCredentialTestViewModel(context, credentials);
+        this.services = new ExternalServicesViewModel(model);
+        this.fields = new CertificateFields(model).fields();
         fields.put(
                 CREDENTIAL,
                 FieldModel.at(
                         model,
                         CREDENTIAL,
-                        draft -> credentials.typed(Provider.of(draft.platform().certificates())),
+                        draft -> credentials.enteredText(
+                                DnsProviderOption.of(draft.platform().certificates())),
                         (draft, text) -> {
-                            credentials.type(Provider.of(draft.platform().certificates()), text);
+                            credentials.enter(
+                                    DnsProviderOption.of(draft.platform().certificates()), text);
                             return draft;
                         }));
-        field(CREDENTIAL).onLeft(this::tell);
-        field(CREDENTIAL).textProperty().addListener((all, was, is) -> {
-            rehearsal.tell();
-            judge();
+        field(CREDENTIAL).onFocusLost(this::publishProblems);
+        field(CREDENTIAL).textProperty().addListener((observable, oldValue, newValue) -> {
+            credentialTest.publishProblems();
+            recompute();
         });
-        model.draftProperty().addListener((all, was, is) -> chosen());
-        model.checkedProperty().addListener((all, was, is) -> judge());
-        rehearsal.stateProperty().addListener((all, was, is) -> judge());
-        model.keptProperty().addListener((all, was, is) -> judge());
-        chosen();
+        model.draftProperty().addListener((observable, oldValue, newValue) -> onDraftChanged());
+        model.validationProperty().addListener((observable, oldValue, newValue) -> recompute());
+        credentialTest.stateProperty().addListener((observable, oldValue, newValue) -> recompute());
+        model.keychainStateProperty().addListener((observable, oldValue, newValue) -> recompute());
+        onDraftChanged();
     }
 
     @Override
@@ -75,43 +79,46 @@ public final class CertificatesViewModel implements PageLogic {
     @Override
     public ObservableValue<String> summary() {
         return model.draftProperty()
-                .map(draft -> !platform()
+                .map(draft -> !isPlatformEnabled()
                         ? context.texts().get("certificates.scope.summary")
                         : draft.platform().certificates().domain().isBlank()
-                                ? PlatformSpec.HOME
+                                ? PlatformSpec.HOME_DOMAIN
                                 : draft.platform().certificates().domain().strip());
     }
 
     @Override
-    public void left() {
-        rehearsal.stop();
+    public void onLeave() {
+        credentialTest.stop();
     }
 
     @Override
     public void showProblems() {
-        fields.values().forEach(FieldModel::show);
-        services.show();
+        fields.values().forEach(FieldModel::markTouched);
+        services.showProblems();
     }
 
-    /** Another cluster is opened: what was typed or seen for this one has nothing to do with it. */
-    public void forget() {
-        rehearsal.forget();
-        credentials.forget();
-        model.tell("credential", List.of());
-        fields.values().forEach(FieldModel::hide);
-        fields.values().forEach(FieldModel::reread);
+    /** Discards input and test results when another cluster is opened. */
+    public void reset() {
+        credentialTest.reset();
+        credentials.clear();
+        model.reportProblems("credential", List.of());
+        fields.values().forEach(FieldModel::markUntouched);
+        fields.values().forEach(FieldModel::reload);
     }
 
-    /** By path: {@code scope}, {@code certificates.<key>}, with the secret as {@code certificates.credential}. */
+    /**
+     * Returns the field at a path: {@code scope} or {@code certificates.<key>}. The secret is
+     * {@code certificates.credential}.
+     */
     public FieldModel field(String path) {
         return Objects.requireNonNull(fields.get(path), path);
     }
 
-    public RehearsalViewModel rehearsal() {
-        return rehearsal;
+    public DnsCredentialTestViewModel credentialTest() {
+        return credentialTest;
     }
 
-    public ServicesViewModel services() {
+    public ExternalServicesViewModel services() {
         return services;
     }
 
@@ -119,16 +126,16 @@ public final class CertificatesViewModel implements PageLogic {
         return model;
     }
 
-    /** Whether more than the control plane is wanted. */
-    public boolean platform() {
-        return model.get().platform().wanted();
+    /** Returns whether the platform components are to be installed in addition to the control plane. */
+    public boolean isPlatformEnabled() {
+        return model.get().platform().isEnabled();
     }
 
-    ObservableValue<Boolean> platformProperty() {
-        return model.draftProperty().map(draft -> platform());
+    ObservableValue<Boolean> platformEnabledProperty() {
+        return model.draftProperty().map(draft -> isPlatformEnabled());
     }
 
-    ReadOnlyObjectProperty<Provider> providerProperty() {
+    ReadOnlyObjectProperty<DnsProviderOption> providerProperty() {
         return provider.getReadOnlyProperty();
     }
 
@@ -140,33 +147,33 @@ public final class CertificatesViewModel implements PageLogic {
         return model.draftProperty().map(draft -> draft.platform().certificates());
     }
 
-    /** Rehearses, or stops; what is missing for it is shown at its field. */
-    public void rehearseOrStop() {
-        if (rehearsal.stop()) {
+    /** Starts the DNS credential test, or stops a running one. Missing input is shown at its field. */
+    public void toggleCredentialTest() {
+        if (credentialTest.stop()) {
             return;
         }
-        fields.values().forEach(FieldModel::show);
-        rehearsal.run();
+        fields.values().forEach(FieldModel::markTouched);
+        credentialTest.start();
     }
 
-    private void chosen() {
-        Provider is = Provider.of(certificates());
-        if (is != provider.get()) {
-            credentials.choose(is);
-            model.tell("credential", List.of());
-            provider.set(is);
-            // The draft says which provider's secret the field shows.
-            field(CREDENTIAL).reread();
-            rehearsal.stop();
+    private void onDraftChanged() {
+        DnsProviderOption selected = DnsProviderOption.of(certificates());
+        if (selected != provider.get()) {
+            credentials.selectProvider(selected);
+            model.reportProblems("credential", List.of());
+            provider.set(selected);
+            // The provider in the draft determines which secret the field shows.
+            field(CREDENTIAL).reload();
+            credentialTest.stop();
         }
-        judge();
+        recompute();
     }
 
-    private List<Problem> missing() {
-        boolean lacks = platform()
-                && provider.get() != Provider.PRIVATE_CA
+    private List<Problem> findMissingCredential() {
+        boolean missing = isPlatformEnabled()
+                && provider.get() != DnsProviderOption.PRIVATE_CA
                 && credentials.find().isEmpty();
-        return lacks
+        return missing
                 ? List.of(Problem.blocking(
                                 ProblemCode.DNS_CREDENTIAL_MISSING,
                                 Map.of(
@@ -174,20 +181,20 @@ public final class CertificatesViewModel implements PageLogic {
                                         context.texts()
                                                 .get("input.certificates.provider."
                                                         + provider.get().id())))
-                        .at(Field.of(CREDENTIAL)))
+                        .withField(FieldPath.of(CREDENTIAL)))
                 : List.of();
     }
 
-    private void tell() {
-        model.tell("credential", missing());
+    private void publishProblems() {
+        model.reportProblems("credential", findMissingCredential());
     }
 
-    private void judge() {
+    private void recompute() {
         List<Problem> found = new ArrayList<>(model.problems(
                 path -> path.equals("scope") || path.startsWith("certificates.") || path.startsWith("services[")));
-        found.addAll(missing());
-        if (platform()) {
-            found.addAll(rehearsal.problems());
+        found.addAll(findMissingCredential());
+        if (isPlatformEnabled()) {
+            found.addAll(credentialTest.problems());
         }
         problems.set(List.copyOf(found));
     }

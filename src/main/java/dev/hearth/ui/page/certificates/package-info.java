@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The page of scope, names and certificates: who signs, at which DNS provider, the rehearsal of its credential, and
- * services outside Kubernetes. Its view-models are tested without a toolkit, the page in pictures.
+ * The Certificates page: scope, domain, issuer, DNS provider, the DNS credential test and external services. The view
+ * models are tested without a toolkit, and the page with screenshots.
  */
 @NullMarked
 package dev.hearth.ui.page.certificates;

@@ -1,21 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.Health;
-import dev.hearth.domain.problem.Field;
-import dev.hearth.text.HealthText;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Age;
-import dev.hearth.ui.component.Beside;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.HealthMark;
-import dev.hearth.ui.component.ProblemRow;
-import dev.hearth.ui.component.Words;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.i18n.HealthText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.HealthIcon;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.control.RelativeTime;
+import dev.hearth.ui.control.TextWithButtons;
+import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.fx.SteadySign;
-import dev.hearth.ui.trust.NewKeys;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.wizard.PageId;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,160 +33,175 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
-/** How the cluster is in a few sentences, how old that is, and what would let Hearth see more. */
-final class ClusterHeader extends Column {
+/**
+ * Summarizes the cluster's health, shows the age of that information, and lists the input that Hearth needs to check
+ * more.
+ */
+final class ClusterHeader extends CachingVBox {
     private final ClusterViewModel model;
-    private final BiConsumer<PageId, Field> go;
+    private final BiConsumer<PageId, FieldPath> navigate;
     private final Texts texts;
-    private final Label headline = Words.line("", "h-title");
-    private final Label age = Words.line("", "h-muted", "h-small");
-    private final Label health = Words.of("", "h-small");
-    private final VBox asked = new Column(6);
-    private final VBox refusal = new Column();
-    private final Button again;
-    private final ObservableValue<Boolean> looks;
+    private final Label headline = Labels.singleLine("", "h-title");
+    private final Label age = Labels.singleLine("", "h-muted", "h-small");
+    private final Label health = Labels.wrapping("", "h-small");
+    private final VBox secretPrompts = new CachingVBox(6);
+    private final VBox planErrors = new CachingVBox();
+    private final Button refreshButton;
+    private final ObservableValue<Boolean> refreshing;
 
-    ClusterHeader(AftercareViewModel aftercare, NewKeys keys, BiConsumer<PageId, Field> go) {
-        this.model = aftercare.cluster();
-        this.go = go;
+    ClusterHeader(MaintenanceViewModel maintenance, ChangedHostKeyAction keys, BiConsumer<PageId, FieldPath> navigate) {
+        this.model = maintenance.cluster();
+        this.navigate = navigate;
         this.texts = model.texts();
-        this.looks = SteadySign.sign(model.looksProperty());
+        this.refreshing = DelayedBusyIndicator.visibility(model.refreshingProperty());
         getStyleClass().addAll("h-card", "run-header");
         headline.setId("cluster-headline");
         headline.setMinWidth(0);
         health.setId("cluster-health");
         age.setId("cluster-age");
         age.setMinWidth(Region.USE_PREF_SIZE);
-        asked.setId("cluster-asked");
-        again = Buttons.of("cluster-look", Icon.RETRY, texts.get("cluster.look"), model::lookAgain);
-        Buttons.says(again, texts.get("help.cluster-look"));
-        again.setMinWidth(Region.USE_PREF_SIZE);
-        HBox top = new HBox(12, headline, Words.gap(), age, again);
+        secretPrompts.setId("cluster-asked");
+        refreshButton = Buttons.of("cluster-look", Icon.RETRY, texts.get("cluster.look"), model::refreshManually);
+        Buttons.withHelp(refreshButton, texts.get("help.cluster-look"));
+        refreshButton.setMinWidth(Region.USE_PREF_SIZE);
+        HBox top = new HBox(12, headline, Labels.spacer(), age, refreshButton);
         top.setAlignment(Pos.CENTER_LEFT);
-        getChildren().addAll(top, new Beside(health, new AftercareButtons(aftercare)), refusal, another(keys), asked);
-        model.healthProperty().subscribe(found -> tell());
-        model.problems().subscribe(found -> tell());
-        model.lookedAtProperty().subscribe(found -> tell());
-        looks.subscribe(on -> tick());
-        model.outlookProperty().subscribe(found -> tell());
-        model.askedProperty().subscribe(this::ask);
+        getChildren()
+                .addAll(
+                        top,
+                        new TextWithButtons(health, new MaintenanceButtons(maintenance)),
+                        planErrors,
+                        changedHostKeyRow(keys),
+                        secretPrompts);
+        model.healthProperty().subscribe(value -> update());
+        model.problems().subscribe(value -> update());
+        model.refreshedAtProperty().subscribe(value -> update());
+        refreshing.subscribe(active -> updateAge());
+        model.statusProperty().subscribe(value -> update());
+        model.secretPromptsProperty().subscribe(this::showSecretPrompts);
     }
 
     void focusFirst() {
-        again.requestFocus();
+        refreshButton.requestFocus();
     }
 
-    /** Once a second: the age grows without anything else that happens. */
-    void tick() {
+    /** Updates the displayed age. Called once a second, because the age grows without any event. */
+    void updateAge() {
         age.setText(
-                looks.getValue()
+                refreshing.getValue()
                         ? texts.get("cluster.looking")
-                        : model.lookedAtProperty()
+                        : model.refreshedAtProperty()
                                 .getValue()
-                                .map(at ->
-                                        texts.get("cluster.looked", Map.of("age", Age.exact(at, model.now(), texts))))
+                                .map(at -> texts.get(
+                                        "cluster.looked",
+                                        Map.of("age", RelativeTime.formatWithSeconds(at, model.now(), texts))))
                                 .orElse(""));
     }
 
-    private void tell() {
-        Optional<Health> found = model.healthProperty().getValue();
+    private void update() {
+        Optional<ClusterHealth> value = model.healthProperty().getValue();
         Optional<ClusterSpec> spec = model.specProperty().getValue();
-        Optional<Outlook> outlook = model.outlookProperty().getValue();
+        Optional<ClusterStatus> status = model.statusProperty().getValue();
         String name = spec.map(ClusterSpec::name).orElse("");
-        boolean planned = outlook.filter(Outlook::asPlanned).isPresent();
-        boolean partly = !model.askedProperty().getValue().isEmpty();
+        boolean inSync = status.filter(ClusterStatus::isInSync).isPresent();
+        boolean partiallyChecked = !model.secretPromptsProperty().getValue().isEmpty();
         String title = texts.get(
                 "cluster.headline",
                 Map.of(
                         "name",
                         name,
                         "state",
-                        found.isEmpty()
+                        value.isEmpty()
                                 ? texts.get("cluster.state.unknown")
-                                : planned && partly && found.get().level(true) == Health.Level.HEALTHY
+                                : inSync && partiallyChecked && value.get().level(true) == ClusterHealth.Level.HEALTHY
                                         ? texts.get("cluster.state.partly")
-                                        : HealthText.level(found.get(), planned, texts)));
-        // Every step that was looked at tells the same again, and a picture is styled anew each time. Each level has
-        // words of its own.
+                                        : HealthText.level(value.get(), inSync, texts)));
+        // Every probed step triggers an update, and a new icon is restyled each time, so skip unchanged titles. Each
+        // health level has a distinct title.
         if (!title.equals(headline.getText())) {
             headline.setText(title);
             headline.setGraphic(
-                    found.isEmpty()
-                            ? Icon.LOOKING.picture("h-running")
-                            : HealthMark.of(found.get().level(planned)));
+                    value.isEmpty()
+                            ? Icon.SEARCH.create("h-running")
+                            : HealthIcon.of(value.get().level(inSync)));
         }
         List<String> lines = new ArrayList<>();
-        spec.ifPresent(some -> found.ifPresent(health -> lines.addAll(HealthText.of(health, some, texts))));
-        outlook.flatMap(Patch::of).ifPresent(patch -> lines.add(texts.get("cluster.newer")));
-        outlook.flatMap(Outlook::otherImages)
+        spec.ifPresent(clusterSpec ->
+                value.ifPresent(health -> lines.addAll(HealthText.describe(health, clusterSpec, texts))));
+        status.flatMap(UpgradeOffer::of).ifPresent(upgrade -> lines.add(texts.get("cluster.newer")));
+        status.flatMap(ClusterStatus::findOutdatedUserFiles)
                 .ifPresent(files -> lines.add(texts.get("git.other-images", Map.of("files", files))));
         health.setText(String.join(" ", lines));
-        show(health, !lines.isEmpty());
-        refusal.getChildren()
+        setShown(health, !lines.isEmpty());
+        planErrors
+                .getChildren()
                 .setAll(
-                        outlook.isPresent()
+                        status.isPresent()
                                 ? List.of()
                                 : model.problems().getValue().stream()
                                         .map(problem -> new ProblemRow(problem, texts))
                                         .toList());
-        show(refusal, !refusal.getChildren().isEmpty());
-        tick();
+        setShown(planErrors, !planErrors.getChildren().isEmpty());
+        updateAge();
     }
 
-    private void ask(List<Asked> all) {
-        asked.getChildren().setAll(all.stream().map(this::row).toList());
-        show(asked, !all.isEmpty());
-        tell();
+    private void showSecretPrompts(List<SecretPrompt> prompts) {
+        secretPrompts.getChildren().setAll(prompts.stream().map(this::row).toList());
+        setShown(secretPrompts, !prompts.isEmpty());
+        update();
     }
 
-    private Node row(Asked wanted) {
-        Label text = Words.of(
-                texts.get("cluster.asked." + wanted.page().id(), Map.of("nodes", String.join(", ", wanted.nodes()))),
+    private Node row(SecretPrompt prompt) {
+        Label text = Labels.wrapping(
+                texts.get("cluster.asked." + prompt.page().id(), Map.of("nodes", String.join(", ", prompt.nodes()))),
                 "h-small");
         HBox.setHgrow(text, Priority.ALWAYS);
         Button button = Buttons.of(
-                "cluster-asked-" + wanted.page().id(),
+                "cluster-asked-" + prompt.page().id(),
                 Icon.KEY,
                 texts.get(
                         "cluster.asked.go",
-                        Map.of("page", texts.get("page." + wanted.page().id() + ".title"))),
-                () -> go.accept(wanted.page(), wanted.field()),
+                        Map.of("page", texts.get("page." + prompt.page().id() + ".title"))),
+                () -> navigate.accept(prompt.page(), prompt.field()),
                 "small");
         button.setMinWidth(Region.USE_PREF_SIZE);
-        return row(Icon.INFO.picture("h-running"), text, button);
+        return row(Icon.INFO.create("h-running"), text, button);
     }
 
-    private static HBox row(Node picture, Label text, Button button) {
-        HBox row = new HBox(10, picture, text, Words.gap(), button);
+    private static HBox row(Node icon, Label text, Button button) {
+        HBox row = new HBox(10, icon, text, Labels.spacer(), button);
         row.setAlignment(Pos.CENTER_LEFT);
         return row;
     }
 
-    /** Machines that show another key than before are told nothing, and so nothing is seen of them. */
-    private Node another(NewKeys keys) {
-        Label text = Words.of("", "h-small");
+    /**
+     * Creates the row for hosts whose SSH host key changed. Hearth sends nothing to such hosts, so it cannot check
+     * them.
+     */
+    private Node changedHostKeyRow(ChangedHostKeyAction keys) {
+        Label text = Labels.wrapping("", "h-small");
         text.textProperty()
                 .bind(model.problems()
-                        .map(found -> texts.get(
+                        .map(value -> texts.get(
                                 "cluster.new-key",
                                 Map.of(
                                         "hosts",
-                                        found.stream()
-                                                .filter(NewKeys::changed)
+                                        value.stream()
+                                                .filter(ChangedHostKeyAction::isHostKeyChanged)
                                                 .map(problem -> problem.args().getOrDefault("host", ""))
                                                 .distinct()
                                                 .collect(Collectors.joining(", "))))));
         HBox.setHgrow(text, Priority.ALWAYS);
-        Button button = keys.button(
-                "cluster-new-key", model.problems(), model.specProperty()::getValue, model::lookAnew, "small");
-        HBox row = row(Icon.WARNING.picture("h-warn"), text, button);
+        Button button = keys.createButton(
+                "cluster-new-key", model.problems(), model.specProperty()::getValue, model::restartRefresh, "small");
+        HBox row = row(Icon.WARNING.create("h-warn"), text, button);
         row.visibleProperty().bind(button.visibleProperty());
         row.managedProperty().bind(button.visibleProperty());
         return row;
     }
 
-    private static void show(Region part, boolean yes) {
-        part.setVisible(yes);
-        part.setManaged(yes);
+    private static void setShown(Region part, boolean visible) {
+        part.setVisible(visible);
+        part.setManaged(visible);
     }
 }

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
-import dev.hearth.domain.problem.Field;
-import dev.hearth.engine.run.StepState;
-import dev.hearth.text.ProblemText;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.Errand;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Dialog;
-import dev.hearth.ui.component.Overlay;
-import dev.hearth.ui.component.Scroll;
-import dev.hearth.ui.component.SteadySplit;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.engine.state.StepState;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.control.ModalDialog;
+import dev.hearth.ui.control.ProportionalSplitPane;
+import dev.hearth.ui.control.UncachedScrollPane;
 import dev.hearth.ui.fx.Ticker;
 import dev.hearth.ui.graph.GraphModel;
 import dev.hearth.ui.graph.GraphView;
 import dev.hearth.ui.graph.LaneLayout;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.members.MembersCard;
-import dev.hearth.ui.steps.DetailPane;
-import dev.hearth.ui.trust.HostKeyDialog;
-import dev.hearth.ui.trust.NewKeys;
-import dev.hearth.ui.wizard.Desktop;
-import dev.hearth.ui.wizard.Page;
+import dev.hearth.ui.steps.StepDetailPane;
+import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,76 +39,86 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 
-/** How the cluster is, above; the graph of its plan as it stands now; its members and the chosen step below. */
-public final class ClusterPage implements Page {
+/**
+ * The dashboard of an existing cluster: health at the top, the plan graph with its current state in the middle, and the
+ * nodes and the selected step at the bottom.
+ */
+public final class ClusterPage implements WizardPage {
     /**
-     * What three nodes need below the graph, in pixels; and the share of the height that the graph has at least and at
-     * most.
+     * Height in pixels that three nodes need below the graph, followed by the graph's minimum and maximum share of the
+     * page height.
      */
-    private static final double NODES = 182;
+    private static final double MEMBERS_HEIGHT = 182;
 
-    private static final double LEAST = 0.45;
-    private static final double MOST = 0.66;
+    private static final double MIN_GRAPH_SHARE = 0.45;
+    private static final double MAX_GRAPH_SHARE = 0.66;
 
     private final ClusterViewModel model;
     private final Texts texts;
     private final ClusterHeader header;
-    private final VBox root = new Column();
-    private final Overlay view = new Overlay(root);
-    private final StackPane graphPlace = new StackPane();
+    private final VBox root = new CachingVBox();
+    private final DialogOverlay view = new DialogOverlay(root);
+    private final StackPane graphContainer = new StackPane();
     private Optional<GraphView> graph = Optional.empty();
-    private Optional<Outlook> shown = Optional.empty();
+    private Optional<ClusterStatus> shownStatus = Optional.empty();
 
     /**
-     * @param keys for machines that show another one than before
-     * @param growth asks for a node more
-     * @param go leads to a field of another page
+     * Creates the page.
+     *
+     * @param keys handles changed SSH host keys
+     * @param addNodeDialog creates the dialog that adds a node
+     * @param navigate navigates to a field on another page
      */
     public ClusterPage(
-            AftercareViewModel aftercare,
-            CopiesViewModel copies,
-            NewKeys keys,
-            Supplier<Dialog> growth,
-            Desktop desktop,
-            BiConsumer<PageId, Field> go) {
-        this.model = aftercare.cluster();
+            MaintenanceViewModel maintenance,
+            ReplicaSuggestionsViewModel replicas,
+            ChangedHostKeyAction keys,
+            Supplier<ModalDialog> addNodeDialog,
+            DesktopIntegration desktop,
+            BiConsumer<PageId, FieldPath> navigate) {
+        this.model = maintenance.cluster();
         this.texts = model.texts();
-        this.header = new ClusterHeader(aftercare, keys, go);
+        this.header = new ClusterHeader(maintenance, keys, navigate);
         root.setId("page-cluster");
         root.getStyleClass().addAll("h-page", "run-page");
         MembersCard nodes = new MembersCard("cluster", List.of(), model.liveProperty(), texts);
-        ScrollPane members = new Scroll(nodes);
-        // Bound, it would ask for a layout in every layout: the bounds are told anew each time.
-        members.viewportBoundsProperty().subscribe(seen -> nodes.setMinHeight(seen.getHeight()));
+        ScrollPane members = new UncachedScrollPane(nodes);
+        // A binding would request a layout during every layout, because the bounds are republished each time.
+        members.viewportBoundsProperty().subscribe(value -> nodes.setMinHeight(value.getHeight()));
         members.setId("cluster-members-scroll");
         members.setFitToWidth(true);
         members.getStyleClass().add("edge-to-edge");
-        SteadySplit below = new SteadySplit(
+        ProportionalSplitPane below = new ProportionalSplitPane(
                 Orientation.HORIZONTAL,
                 new double[] {0.5},
                 members,
-                card(new DetailPane(model.detailProperty(), model.words(), List::of)));
-        SteadySplit all = new SteadySplit(Orientation.VERTICAL, new double[] {MOST}, card(graphPlace), below);
-        all.heightProperty().subscribe(height -> all.share(Math.clamp(1 - NODES / height.doubleValue(), LEAST, MOST)));
-        VBox.setVgrow(all, Priority.ALWAYS);
-        root.getChildren().addAll(header, new CopiesCard(copies), all);
-        model.outlookProperty().subscribe(this::show);
-        model.selectedProperty().subscribe(ordinal -> graph.ifPresent(picture -> picture.follow(ordinal.intValue())));
-        Ticker.whileShown(root, Duration.ofSeconds(1), header::tick);
-        aftercare
-                .questionProperty()
-                .subscribe(question -> question.map(asked -> asked.errand() == Errand.GROWTH
-                                ? growth.get()
-                                : AftercareDialog.of(asked.errand(), aftercare, keys, desktop, asked.spec()))
+                card(new StepDetailPane(model.detailProperty(), model.labels(), List::of)));
+        ProportionalSplitPane split = new ProportionalSplitPane(
+                Orientation.VERTICAL, new double[] {MAX_GRAPH_SHARE}, card(graphContainer), below);
+        split.heightProperty()
+                .subscribe(height -> split.setDefaultPositions(
+                        Math.clamp(1 - MEMBERS_HEIGHT / height.doubleValue(), MIN_GRAPH_SHARE, MAX_GRAPH_SHARE)));
+        VBox.setVgrow(split, Priority.ALWAYS);
+        root.getChildren().addAll(header, new ReplicaSuggestionsCard(replicas), split);
+        model.statusProperty().subscribe(this::show);
+        model.selectedProperty()
+                .subscribe(ordinal -> graph.ifPresent(graphView -> graphView.autoSelect(ordinal.intValue())));
+        Ticker.whileShown(root, Duration.ofSeconds(1), header::updateAge);
+        maintenance
+                .confirmationProperty()
+                .subscribe(confirmation -> confirmation
+                        .map(request -> request.operation() == OperationType.GROWTH
+                                ? addNodeDialog.get()
+                                : MaintenanceDialog.of(request.operation(), maintenance, keys, desktop, request.spec()))
                         .ifPresentOrElse(view::show, view::hide));
-        HostKeyDialog.in(view, keys.questionProperty(), texts);
+        HostKeyDialog.install(view, keys.promptProperty(), texts);
         root.sceneProperty()
                 .flatMap(Scene::windowProperty)
                 .flatMap(window -> window instanceof Stage stage
                         ? stage.iconifiedProperty()
                         : window.showingProperty().map(showing -> !showing))
                 .orElse(false)
-                .subscribe(model::hide);
+                .subscribe(model::setHidden);
     }
 
     private static Region card(Region content) {
@@ -117,47 +127,48 @@ public final class ClusterPage implements Page {
         return card;
     }
 
-    private void show(Optional<Outlook> outlook) {
-        if (outlook.isEmpty()) {
+    private void show(Optional<ClusterStatus> status) {
+        if (status.isEmpty()) {
             graph = Optional.empty();
-            Label none = new Label(texts.get("cluster.none"));
-            none.getStyleClass().add("h-muted");
-            graphPlace.getChildren().setAll(none);
+            Label placeholder = new Label(texts.get("cluster.none"));
+            placeholder.getStyleClass().add("h-muted");
+            graphContainer.getChildren().setAll(placeholder);
         } else {
             if (graph.isEmpty()
-                    || shown.filter(before ->
-                                    before.prepared().equals(outlook.get().prepared()))
+                    || shownStatus
+                            .filter(before ->
+                                    before.prepared().equals(status.get().prepared()))
                             .isEmpty()) {
-                GraphView picture = new GraphView(
-                        GraphModel.of(outlook.get().prepared().plan()),
-                        outlook.get().prepared().plan(),
-                        model.words(),
+                GraphView graphView = new GraphView(
+                        GraphModel.of(status.get().prepared().plan()),
+                        status.get().prepared().plan(),
+                        model.labels(),
                         new LaneLayout());
-                picture.setOnPick(model::select);
-                picture.setEvidence(
-                        step -> shown.map(seen -> seen.step(step).evidence()).orElse(""));
-                graphPlace.getChildren().setAll(picture);
-                graph = Optional.of(picture);
+                graphView.setOnSelected(model::select);
+                graphView.setEvidence(step ->
+                        shownStatus.map(value -> value.step(step).evidence()).orElse(""));
+                graphContainer.getChildren().setAll(graphView);
+                graph = Optional.of(graphView);
             }
-            graph.ifPresent(picture -> paint(picture, outlook.get()));
+            graph.ifPresent(graphView -> updateSteps(graphView, status.get()));
         }
-        shown = outlook;
+        shownStatus = status;
     }
 
-    private void paint(GraphView picture, Outlook outlook) {
-        for (int ordinal = 0; ordinal < outlook.size(); ordinal++) {
-            StepState state = outlook.step(ordinal);
-            picture.show(
+    private void updateSteps(GraphView graphView, ClusterStatus status) {
+        for (int ordinal = 0; ordinal < status.size(); ordinal++) {
+            StepState state = status.step(ordinal);
+            graphView.updateStep(
                     ordinal,
                     state.status(),
-                    state.hindrance()
+                    state.currentSuspectedCause()
                             .map(problem -> ProblemText.of(problem, texts).title())
                             .orElse(""));
         }
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 

@@ -1,28 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.Health;
-import dev.hearth.domain.cluster.LastLook;
+import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.engine.run.Entry;
-import dev.hearth.engine.run.StepState;
-import dev.hearth.text.ProblemText;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.Workbench.Prepared;
-import dev.hearth.ui.changes.Dry;
-import dev.hearth.ui.changes.Looking;
-import dev.hearth.ui.draft.Autosave.Delay;
-import dev.hearth.ui.graph.PlanWords;
-import dev.hearth.ui.members.LiveMembers;
-import dev.hearth.ui.members.LiveMembers.Live;
-import dev.hearth.ui.members.Member;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.StepState;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.draft.Autosave.DelayScheduler;
+import dev.hearth.ui.dryrun.DryRunResult;
+import dev.hearth.ui.dryrun.DryRunTask;
+import dev.hearth.ui.graph.PlanLabels;
+import dev.hearth.ui.members.ClusterMember;
+import dev.hearth.ui.members.MemberWatch;
+import dev.hearth.ui.members.MemberWatch.State;
 import dev.hearth.ui.steps.StepDetail;
-import dev.hearth.ui.steps.StepDetails;
+import dev.hearth.ui.steps.StepDetailFactory;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,57 +38,61 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A cluster that stands, looked at again and again while its page is seen, and followed by the API in between. One
- * mechanism: a dry run of the plan. Used on the window's thread alone.
+ * Monitors an existing cluster while its page is visible. Each refresh is a dry run of the plan; between refreshes, the
+ * nodes are watched through the API server. Used only on the FX thread.
  */
-public final class ClusterViewModel implements PageLogic, Looking.Watcher {
+public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViewModel.class);
 
     private final PageContext context;
-    private final PlanWords words;
-    private final Looking looking;
-    private Optional<Health> looked = Optional.empty();
-    private final LiveMembers live;
-    private final Rounds rounds;
-    private final ObjectProperty<Boolean> looks = new SimpleObjectProperty<>(false);
-    private final ObjectProperty<Optional<Outlook>> outlook = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<Optional<Health>> health = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<Optional<Instant>> lookedAt = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<Dry> dry = new SimpleObjectProperty<>(Dry.begin());
+    private final PlanLabels labels;
+    private final DryRunTask dryRunTask;
+    private Optional<ClusterHealth> lastHealth = Optional.empty();
+    private final MemberWatch live;
+    private final RefreshTimer refreshTimer;
+    private final ObjectProperty<Boolean> refreshing = new SimpleObjectProperty<>(false);
+    private final ObjectProperty<Optional<ClusterStatus>> status = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<ClusterHealth>> health = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<Optional<Instant>> refreshedAt = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<DryRunResult> dryRun = new SimpleObjectProperty<>(DryRunResult.empty());
     private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of());
     private final ObjectProperty<Optional<StepDetail>> detail = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<List<Asked>> asked = new SimpleObjectProperty<>(List.of());
+    private final ObjectProperty<List<SecretPrompt>> secretPrompts = new SimpleObjectProperty<>(List.of());
     private final SimpleIntegerProperty selected = new SimpleIntegerProperty(-1);
-    private Optional<ClusterSpec> of = Optional.empty();
-    private Dry dryNow = Dry.begin();
-    private Optional<Problem> noPlan = Optional.empty();
-    private Runnable gone = () -> {};
+    private Optional<ClusterSpec> currentSpec = Optional.empty();
+    private DryRunResult pendingDryRun = DryRunResult.empty();
+    private Optional<Problem> planError = Optional.empty();
+    private Runnable leaveHandler = () -> {};
     private boolean entered;
     private boolean hidden;
-    private boolean questioned;
-    private boolean chosen;
+    private boolean dialogOpen;
+    private boolean userSelected;
     private boolean outdated;
-    private int stay;
+    private int generation;
 
-    /** @param dice 0 to 1, for the time between two looks */
-    public ClusterViewModel(PageContext context, Delay delay, DoubleSupplier dice) {
+    /**
+     * Creates the view model.
+     *
+     * @param random random values from 0 to 1, for the jitter between refreshes
+     */
+    public ClusterViewModel(PageContext context, DelayScheduler delay, DoubleSupplier random) {
         this.context = context;
-        this.words = PlanWords.forLooks(context.texts());
-        this.looking = new Looking(context.bench(), context.background(), context.ui());
-        this.live = new LiveMembers(context.bench(), context.background(), context.ui());
-        this.rounds = new Rounds(delay, dice, context.ui(), this::look);
-        live.liveProperty().addListener((all, was, is) -> told(was, is));
-        context.draft().keptProperty().addListener((all, was, is) -> {
-            if (is.read() != was.read()) {
-                // What goes on now goes on without these passwords.
-                lookAnew();
+        this.labels = PlanLabels.forDryRun(context.texts());
+        this.dryRunTask = new DryRunTask(context.workbench(), context.background(), context.ui());
+        this.live = new MemberWatch(context.workbench(), context.background(), context.ui());
+        this.refreshTimer = new RefreshTimer(delay, random, context.ui(), this::refresh);
+        live.stateProperty().addListener((observable, oldValue, newValue) -> onMembersChanged(oldValue, newValue));
+        context.draft().keychainStateProperty().addListener((observable, oldValue, newValue) -> {
+            if (newValue.loadCount() != oldValue.loadCount()) {
+                // A refresh in progress does not have these passwords, so restart it.
+                restartRefresh();
             }
         });
-        // Others have changed the plan meanwhile.
+        // The plan was changed externally.
         context.draft().onOpened(() -> {
             if (entered && !hidden) {
-                rest();
-                watch();
+                stopMonitoring();
+                startMonitoring();
             }
         });
     }
@@ -109,194 +113,209 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
     }
 
     @Override
-    public void entered() {
+    public void onEnter() {
         entered = true;
-        watch();
+        startMonitoring();
     }
 
     @Override
-    public void left() {
+    public void onLeave() {
         entered = false;
-        rest();
-        gone.run();
+        stopMonitoring();
+        leaveHandler.run();
     }
 
-    /** @param told hears that the page is left */
-    void onLeft(Runnable told) {
-        gone = told;
+    /**
+     * Sets the leave handler.
+     *
+     * @param handler called when the page is left
+     */
+    void onLeft(Runnable handler) {
+        leaveHandler = handler;
     }
 
-    /** Nobody sees the window: nothing is asked of the cluster meanwhile. */
-    void hide(boolean yes) {
-        if (yes != hidden) {
-            hidden = yes;
-            if (yes) {
-                rest();
+    /** Pauses monitoring while the window is not visible. */
+    void setHidden(boolean value) {
+        if (value != hidden) {
+            hidden = value;
+            if (value) {
+                stopMonitoring();
             } else {
-                watch();
+                startMonitoring();
             }
         }
     }
 
-    private void watch() {
+    private void startMonitoring() {
         Optional<ClusterSpec> spec = context.draft().spec();
         if (!entered || hidden) {
             return;
         }
-        if (!spec.equals(of)) {
-            of = spec;
-            forget();
+        if (!spec.equals(currentSpec)) {
+            currentSpec = spec;
+            reset();
         }
         if (spec.isPresent()) {
-            live.follow(spec.get(), unseen(spec.get()));
-            look();
+            live.start(spec.get(), unknownMembers(spec.get()));
+            refresh();
         }
     }
 
-    private void rest() {
-        stay++;
-        rounds.stop();
-        looking.stop();
-        looks.set(false);
+    private void stopMonitoring() {
+        generation++;
+        refreshTimer.stop();
+        dryRunTask.cancel();
+        refreshing.set(false);
         live.stop();
-        context.background().execute(() -> context.bench().hosts().attended(true));
+        context.background().execute(() -> context.workbench().hosts().setInteractive(true));
     }
 
-    private void forget() {
-        outlook.set(Optional.empty());
-        looked = Optional.empty();
+    private void reset() {
+        status.set(Optional.empty());
+        lastHealth = Optional.empty();
         health.set(Optional.empty());
-        lookedAt.set(Optional.empty());
-        dry.set(Dry.begin());
-        noPlan = Optional.empty();
-        chosen = false;
+        refreshedAt.set(Optional.empty());
+        dryRun.set(DryRunResult.empty());
+        planError = Optional.empty();
+        userSelected = false;
         selected.set(-1);
-        judge();
+        recompute();
     }
 
     /**
-     * Looks at once; a look that goes on already is that look. While a question is open it waits: it would speak for
-     * whoever answers that.
+     * Refreshes immediately unless a refresh is in progress. While a dialog is open, the refresh is postponed, because
+     * it would mark the dialog's connections as unattended.
      */
-    void look() {
-        if (questioned) {
-            rounds.next();
-            judge();
+    void refresh() {
+        if (dialogOpen) {
+            refreshTimer.scheduleNext();
+            recompute();
         } else {
-            look(false);
+            startDryRun(false);
         }
     }
 
-    /** Whether a question lies over the page: a person waits for what machines say to the answers. */
-    void question(boolean open) {
-        questioned = open;
+    /**
+     * Sets whether a dialog covers the page. Connections then count as attended, because the user is waiting for the
+     * result of their input.
+     */
+    void setDialogOpen(boolean open) {
+        dialogOpen = open;
         if (open) {
-            context.background().execute(() -> context.bench().hosts().attended(true));
+            context.background().execute(() -> context.workbench().hosts().setInteractive(true));
         }
     }
 
-    /** As a person asks for it: a password that was refused is tried once more. */
-    void lookAgain() {
-        if (!asked.get().isEmpty()) {
-            looking.stop();
+    /** Refreshes at the user's request, which retries a rejected password once. */
+    void refreshManually() {
+        if (!secretPrompts.get().isEmpty()) {
+            dryRunTask.cancel();
         }
-        look(true);
+        startDryRun(true);
     }
 
-    private void look(boolean attended) {
-        Optional<ClusterSpec> spec = of;
-        if (spec.isPresent() && entered && !hidden && !looking.goesOn()) {
-            rounds.stop();
-            Optional<Prepared> plan = outlook.get().map(Outlook::prepared).filter(known -> !outdated);
-            looking.begin(
+    private void startDryRun(boolean attended) {
+        Optional<ClusterSpec> spec = currentSpec;
+        if (spec.isPresent() && entered && !hidden && !dryRunTask.isRunning()) {
+            refreshTimer.stop();
+            Optional<PreparedPlan> plan =
+                    status.get().map(ClusterStatus::prepared).filter(existing -> !outdated);
+            dryRunTask.start(
                     () -> {
-                        context.bench().hosts().attended(attended);
-                        var _ = context.draft().follow();
-                        return plan.isPresent() ? plan.get() : context.bench().prepare(spec.get());
+                        context.workbench().hosts().setInteractive(attended);
+                        var _ = context.draft().syncWithStore();
+                        return plan.isPresent()
+                                ? plan.get()
+                                : context.workbench().prepare(spec.get());
                     },
                     this);
-            judge();
+            recompute();
         }
     }
 
-    /** A run may have changed what is planned, as an upgrade does. */
-    void outdate() {
+    /** Discards the cached plan, which a run such as an upgrade may have changed. */
+    void invalidatePlan() {
         outdated = true;
     }
 
-    /** Also when a look goes on: something that it asked for before is there now. */
-    void lookAnew() {
-        looking.stop();
-        look();
+    /** Refreshes even if a refresh is in progress, because input that it lacked has become available. */
+    void restartRefresh() {
+        dryRunTask.cancel();
+        refresh();
     }
 
     @Override
-    public void planned(Prepared prepared) {
-        noPlan = Optional.empty();
-        dryNow = Dry.begin();
-        outlook.set(Optional.of(outlook.get()
-                .filter(seen -> !outdated)
-                .map(Outlook::again)
-                .orElseGet(() -> Outlook.of(prepared))
-                .with(live.liveProperty().getValue())));
+    public void onPlanned(PreparedPlan prepared) {
+        planError = Optional.empty();
+        pendingDryRun = DryRunResult.empty();
+        status.set(Optional.of(status.get()
+                .filter(current -> !outdated)
+                .map(ClusterStatus::restart)
+                .orElseGet(() -> ClusterStatus.of(prepared))
+                .withLive(live.stateProperty().getValue())));
         outdated = false;
-        judge();
+        recompute();
     }
 
     @Override
-    public void heard(Prepared prepared, List<Entry> entries) {
-        outlook.set(outlook.get().map(seen -> seen.on(entries)));
-        dryNow = dryNow.with(entries, prepared);
-        if (Looking.ended(entries)) {
-            dry.set(dryNow);
-            lookedAt.set(Optional.of(context.clock().instant()));
-            askHealth();
-            rounds.next();
+    public void onEntries(PreparedPlan prepared, List<JournalEntry> entries) {
+        status.set(status.get().map(current -> current.apply(entries)));
+        pendingDryRun = pendingDryRun.with(entries, prepared);
+        if (DryRunTask.containsRunEnd(entries)) {
+            dryRun.set(pendingDryRun);
+            refreshedAt.set(Optional.of(context.clock().instant()));
+            fetchHealth();
+            refreshTimer.scheduleNext();
         }
-        judge();
+        recompute();
     }
 
     @Override
-    public void failed(Problem problem) {
-        noPlan = Optional.of(problem);
-        rounds.next();
-        judge();
+    public void onFailed(Problem problem) {
+        planError = Optional.of(problem);
+        refreshTimer.scheduleNext();
+        recompute();
     }
 
-    /** A node that goes or comes is a reason to look at once. */
-    private void told(Optional<Live> was, Optional<Live> is) {
-        outlook.set(outlook.get().map(seen -> seen.with(is)));
-        weigh();
-        judge();
-        if (was.isPresent() && is.isPresent() && !standing(was.get()).equals(standing(is.get()))) {
-            askHealth();
-            look();
+    /** Applies a node update, and refreshes immediately if a node became available or unavailable. */
+    private void onMembersChanged(Optional<State> oldValue, Optional<State> newValue) {
+        status.set(status.get().map(current -> current.withLive(newValue)));
+        mergeLiveHealth();
+        recompute();
+        if (oldValue.isPresent()
+                && newValue.isPresent()
+                && !availabilityKey(oldValue.get()).equals(availabilityKey(newValue.get()))) {
+            fetchHealth();
+            refresh();
         }
     }
 
-    private static List<Object> standing(Live live) {
-        List<Object> standing = new ArrayList<>(List.of(live.silentSince().isPresent()));
-        live.members().forEach(member -> standing.add(member.name() + member.complete()));
-        return standing;
+    private static List<Object> availabilityKey(State live) {
+        List<Object> key = new ArrayList<>(List.of(live.unreachableSince().isPresent()));
+        live.members().forEach(member -> key.add(member.name() + member.isHealthy()));
+        return key;
     }
 
-    /** What was looked at is not older than what the API says now. */
-    private void weigh() {
-        health.set(looked.map(found ->
-                live.liveProperty().getValue().map(now -> now.over(found)).orElse(found)));
+    /**
+     * Overlays the last health check with the current node states from the API server, so that it is never older than
+     * they are.
+     */
+    private void mergeLiveHealth() {
+        health.set(lastHealth.map(found ->
+                live.stateProperty().getValue().map(now -> now.applyTo(found)).orElse(found)));
     }
 
-    private void askHealth() {
-        int mine = stay;
-        of.ifPresent(spec -> context.background().execute(() -> {
+    private void fetchHealth() {
+        int startedGeneration = generation;
+        currentSpec.ifPresent(spec -> context.background().execute(() -> {
             try {
-                Health found = context.bench().operations().health(spec);
+                ClusterHealth found = context.workbench().operations().health(spec);
                 context.ui().execute(() -> {
-                    if (mine == stay) {
-                        looked = Optional.of(found);
-                        weigh();
-                        judge();
-                        remember(spec.name());
+                    if (startedGeneration == generation) {
+                        lastHealth = Optional.of(found);
+                        mergeLiveHealth();
+                        recompute();
+                        saveHealthCheck(spec.name());
                     }
                 });
             } catch (ProblemException e) {
@@ -307,104 +326,106 @@ public final class ClusterViewModel implements PageLogic, Looking.Watcher {
         }));
     }
 
-    /** For the list of clusters, which asks no machine. */
-    private void remember(String name) {
-        boolean planned = outlook.get().filter(Outlook::asPlanned).isPresent();
-        // Before a look has ended nobody knows what is as planned.
+    /** Saves the result for the cluster list, which does not contact any machine. */
+    private void saveHealthCheck(String name) {
+        boolean inSync = status.get().filter(ClusterStatus::isInSync).isPresent();
+        // Drift is unknown until a dry run has finished.
         health.get()
-                .filter(found -> lookedAt.get().isPresent())
-                .map(found -> LastLook.of(context.clock().instant(), found, planned))
-                .ifPresent(look -> context.background()
-                        .execute(() -> context.bench().clusters().looked(name, look)));
+                .filter(found -> refreshedAt.get().isPresent())
+                .map(found -> LastHealthCheck.of(context.clock().instant(), found, inSync))
+                .ifPresent(healthCheck -> context.background()
+                        .execute(() -> context.workbench().clusters().recordHealthCheck(name, healthCheck)));
     }
 
-    private static List<Member> unseen(ClusterSpec spec) {
-        return spec.nodes().stream().map(node -> Member.of(node, Map.of())).toList();
+    private static List<ClusterMember> unknownMembers(ClusterSpec spec) {
+        return spec.nodes().stream()
+                .map(node -> ClusterMember.of(node, Map.of()))
+                .toList();
     }
 
     void select(int ordinal) {
-        chosen = true;
+        userSelected = true;
         selected.set(ordinal);
-        judge();
+        recompute();
     }
 
-    private void judge() {
-        looks.set(looking.goesOn());
-        List<Problem> found = new ArrayList<>(noPlan.stream().toList());
-        outlook.get().ifPresent(seen -> found.addAll(seen.problems()));
+    private void recompute() {
+        refreshing.set(dryRunTask.isRunning());
+        List<Problem> found = new ArrayList<>(planError.stream().toList());
+        status.get().ifPresent(current -> found.addAll(current.problems()));
         if (!found.equals(problems.get())) {
             problems.set(List.copyOf(found));
         }
-        if (!chosen) {
-            selected.set(outlook.get().map(Outlook::foremost).orElse(-1));
+        if (!userSelected) {
+            selected.set(status.get().map(ClusterStatus::firstFailedStep).orElse(-1));
         }
-        asked.set(outlook.get().map(Asked::of).orElse(List.of()));
-        detail.set(outlook.get().filter(seen -> selected.get() >= 0).map(this::detail));
+        secretPrompts.set(status.get().map(SecretPrompt::of).orElse(List.of()));
+        detail.set(status.get().filter(current -> selected.get() >= 0).map(this::selectedStepDetail));
     }
 
-    private StepDetail detail(Outlook seen) {
+    private StepDetail selectedStepDetail(ClusterStatus current) {
         int ordinal = selected.get();
-        StepState state = seen.step(ordinal);
-        StepDetail said = new StepDetails(seen.prepared().plan(), words, Optional.empty())
-                .of(
+        StepState state = current.step(ordinal);
+        StepDetail base = new StepDetailFactory(current.prepared().plan(), labels, Optional.empty())
+                .create(
                         state,
                         ordinal,
                         context.clock().instant(),
-                        step -> seen.step(step).evidence());
-        return seen.wanting(ordinal)
+                        step -> current.step(step).evidence());
+        return current.findMissingSecret(ordinal)
                 .filter(problem -> state.problem().isEmpty())
-                .map(problem -> ProblemText.of(problem, words.texts()))
-                .map(text -> said.first(new StepDetail.Fact("asked", text.found() + " " + text.fix(), false)))
-                .orElse(said);
+                .map(problem -> ProblemText.of(problem, labels.texts()))
+                .map(text -> base.withLeadingFact(new StepDetail.Fact("asked", text.found() + " " + text.fix(), false)))
+                .orElse(base);
     }
 
     Texts texts() {
-        return words.texts();
+        return labels.texts();
     }
 
-    PlanWords words() {
-        return words;
+    PlanLabels labels() {
+        return labels;
     }
 
     Instant now() {
         return context.clock().instant();
     }
 
-    /** Whether a look goes on now. */
-    ObservableValue<Boolean> looksProperty() {
-        return looks;
+    /** Whether a refresh is in progress. */
+    ObservableValue<Boolean> refreshingProperty() {
+        return refreshing;
     }
 
     ObservableValue<Optional<ClusterSpec>> specProperty() {
-        return context.draft().checkedProperty().map(checked -> Optional.ofNullable(checked.spec()));
+        return context.draft().validationProperty().map(checked -> Optional.ofNullable(checked.spec()));
     }
 
-    ObservableValue<Optional<Outlook>> outlookProperty() {
-        return outlook;
+    ObservableValue<Optional<ClusterStatus>> statusProperty() {
+        return status;
     }
 
-    /** Empty until it was asked. */
-    ObservableValue<Optional<Health>> healthProperty() {
+    /** The cluster's health. Empty until the first health check. */
+    ObservableValue<Optional<ClusterHealth>> healthProperty() {
         return health;
     }
 
-    /** When the last look ended. */
-    public ObservableValue<Optional<Instant>> lookedAtProperty() {
-        return lookedAt;
+    /** When the last refresh finished. */
+    public ObservableValue<Optional<Instant>> refreshedAtProperty() {
+        return refreshedAt;
     }
 
-    /** What the last look that ended found to be done. */
-    ObservableValue<Dry> dryProperty() {
-        return dry;
+    /** The pending changes found by the last finished dry run. */
+    ObservableValue<DryRunResult> dryRunProperty() {
+        return dryRun;
     }
 
-    /** Secrets without which less is seen. */
-    ObservableValue<List<Asked>> askedProperty() {
-        return asked;
+    /** The missing secrets that limit what can be checked. */
+    ObservableValue<List<SecretPrompt>> secretPromptsProperty() {
+        return secretPrompts;
     }
 
-    ObservableValue<Optional<Live>> liveProperty() {
-        return live.liveProperty();
+    ObservableValue<Optional<State>> liveProperty() {
+        return live.stateProperty();
     }
 
     ObservableValue<Optional<StepDetail>> detailProperty() {

@@ -3,18 +3,18 @@ package dev.hearth.ui.page.cluster;
 
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
-import dev.hearth.domain.cluster.Snapshot;
-import dev.hearth.domain.cluster.Snapshots;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.Errand;
-import dev.hearth.ui.component.Age;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.ProblemRow;
-import dev.hearth.ui.component.Widths;
-import dev.hearth.ui.component.Words;
-import dev.hearth.ui.fx.SteadySign;
-import dev.hearth.ui.wizard.Inquiry;
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.EtcdSnapshotListing;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.ColumnResizePolicy;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.control.RelativeTime;
+import dev.hearth.ui.fx.DelayedBusyIndicator;
+import dev.hearth.ui.wizard.AsyncValue;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -27,29 +27,29 @@ import javafx.scene.control.TableView;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 
-/** The snapshots that there are, one of them chosen to go back to. */
-final class SnapshotsPane extends Column {
-    /** Of the table, in pixels. */
-    private static final double LIST = 236;
+/** Lists the etcd snapshots and lets the user select one to restore. */
+final class SnapshotsPane extends CachingVBox {
+    /** Height of the table, in pixels. */
+    private static final double TABLE_HEIGHT = 236;
 
     private final Texts texts;
-    private final TableView<Snapshot> table = new TableView<>();
-    private final Label none = new Label();
-    private final VBox unseen = new Column(8);
+    private final TableView<EtcdSnapshot> table = new TableView<>();
+    private final Label placeholder = new Label();
+    private final VBox errors = new CachingVBox(8);
 
-    SnapshotsPane(AftercareViewModel model) {
+    SnapshotsPane(MaintenanceViewModel model) {
         super(10);
         this.texts = model.texts();
         table.setId("snapshots");
         table.setAccessibleText(texts.get("snapshot.table"));
         table.getStyleClass().addAll(Styles.DENSE, Tweaks.EDGE_TO_EDGE);
-        table.setColumnResizePolicy(Widths::share);
-        table.setPlaceholder(none);
-        table.setPrefHeight(LIST);
-        // A name is as long as k3s makes it, and is what one goes by.
+        table.setColumnResizePolicy(ColumnResizePolicy::resize);
+        table.setPlaceholder(placeholder);
+        table.setPrefHeight(TABLE_HEIGHT);
+        // k3s generates long names, and users identify a snapshot by its name, so it must fit.
         table.getStyleClass().add("h-small");
-        table.getColumns().add(column("name", 312, Snapshot::name));
-        table.getColumns().add(column("server", 58, Snapshot::node));
+        table.getColumns().add(column("name", 312, EtcdSnapshot::name));
+        table.getColumns().add(column("server", 58, EtcdSnapshot::node));
         table.getColumns()
                 .add(column(
                         "size",
@@ -60,50 +60,54 @@ final class SnapshotsPane extends Column {
                 .add(column(
                         "made",
                         90,
-                        snapshot -> Age.of(snapshot.made(), model.cluster().now(), texts)));
+                        snapshot -> RelativeTime.format(
+                                snapshot.createdAt(), model.cluster().now(), texts)));
         table.getColumns()
                 .add(column(
                         "by",
                         120,
-                        snapshot -> texts.get("snapshot.by." + snapshot.by().id())));
+                        snapshot -> texts.get("snapshot.by." + snapshot.origin().id())));
         table.getSelectionModel()
                 .selectedItemProperty()
-                .addListener((all, was, is) -> model.chosenProperty().set(is == null ? "" : is.name()));
-        Button restore = Buttons.says(
+                .addListener((observable, oldValue, newValue) ->
+                        model.selectionProperty().set(newValue == null ? "" : newValue.name()));
+        Button restore = Buttons.withHelp(
                 Buttons.of(
                         "snapshot-restore",
-                        AftercareDialog.icon(Errand.RESTORE),
+                        MaintenanceDialog.icon(OperationType.RESTORE),
                         texts.get("snapshot.restore"),
-                        () -> model.ask(Errand.RESTORE)),
+                        () -> model.openConfirmation(OperationType.RESTORE)),
                 texts.get("help.snapshot-restore"));
-        restore.disableProperty().bind(model.chosenProperty().isEmpty());
-        HBox below = new HBox(8, Words.line(texts.get("snapshot.choose"), "h-muted", "h-small"), Words.gap(), restore);
-        below.setAlignment(Pos.CENTER_LEFT);
-        unseen.setId("snapshots-unseen");
-        getChildren().addAll(table, below, unseen);
-        SteadySign.orNothing(model.snapshotsProperty(), Inquiry.State::asking)
-                .subscribe(found -> found.ifPresentOrElse(this::show, () -> none.setText("")));
+        restore.disableProperty().bind(model.selectionProperty().isEmpty());
+        HBox footer = new HBox(
+                8, Labels.singleLine(texts.get("snapshot.choose"), "h-muted", "h-small"), Labels.spacer(), restore);
+        footer.setAlignment(Pos.CENTER_LEFT);
+        errors.setId("snapshots-unseen");
+        getChildren().addAll(table, footer, errors);
+        DelayedBusyIndicator.ofOptional(model.snapshotsProperty(), AsyncValue.State::loading)
+                .subscribe(query -> query.ifPresentOrElse(this::show, () -> placeholder.setText("")));
     }
 
-    private void show(Inquiry.State<Snapshots> found) {
-        none.setText(texts.get(
-                found.asking()
+    private void show(AsyncValue.State<EtcdSnapshotListing> query) {
+        placeholder.setText(texts.get(
+                query.loading()
                         ? "snapshot.looking"
-                        : found.answer().isPresent() ? "snapshot.none" : "snapshot.unknown"));
-        table.getItems().setAll(found.answer().map(Snapshots::all).orElse(List.of()));
-        unseen.getChildren()
-                .setAll(found.problem().stream()
+                        : query.value().isPresent() ? "snapshot.none" : "snapshot.unknown"));
+        table.getItems().setAll(query.value().map(EtcdSnapshotListing::all).orElse(List.of()));
+        errors.getChildren()
+                .setAll(query.problem().stream()
                         .map(problem -> new ProblemRow(problem, texts))
                         .toList());
-        found.answer()
-                .ifPresent(some -> some.unseen()
+        query.value()
+                .ifPresent(snapshots -> snapshots
+                        .failedServers()
                         .values()
-                        .forEach(problem -> unseen.getChildren().add(new ProblemRow(problem, texts))));
-        unseen.setManaged(!unseen.getChildren().isEmpty());
+                        .forEach(problem -> errors.getChildren().add(new ProblemRow(problem, texts))));
+        errors.setManaged(!errors.getChildren().isEmpty());
     }
 
-    private TableColumn<Snapshot, String> column(String key, double width, Function<Snapshot, String> value) {
-        TableColumn<Snapshot, String> column = new TableColumn<>(texts.get("snapshot.column." + key));
+    private TableColumn<EtcdSnapshot, String> column(String key, double width, Function<EtcdSnapshot, String> value) {
+        TableColumn<EtcdSnapshot, String> column = new TableColumn<>(texts.get("snapshot.column." + key));
         column.setCellValueFactory(row -> new SimpleStringProperty(value.apply(row.getValue())));
         column.setPrefWidth(width);
         column.setReorderable(false);

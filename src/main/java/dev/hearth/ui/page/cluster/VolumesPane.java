@@ -2,16 +2,16 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.domain.cluster.LocalVolume;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Fact;
-import dev.hearth.ui.component.ProblemRow;
-import dev.hearth.ui.component.Scroll;
-import dev.hearth.ui.component.Words;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.control.UncachedScrollPane;
+import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.fx.SteadySign;
-import dev.hearth.ui.wizard.Inquiry;
+import dev.hearth.ui.wizard.AsyncValue;
 import java.util.List;
 import java.util.Map;
 import javafx.geometry.Insets;
@@ -19,81 +19,83 @@ import javafx.scene.Node;
 import javafx.scene.control.CheckBox;
 
 /**
- * The volumes that are lost with the node that leaves, and the tick without which it stays; nothing as long as there
+ * Lists the volumes that are lost with the removed node, with the checkbox that the removal requires. Hidden if there
  * are none.
  */
-final class VolumesPane extends Column {
-    /** Of the list, in pixels. */
-    private static final double LIST = 110;
-    /** Where the sentence above begins, beside its picture; in pixels. */
+final class VolumesPane extends CachingVBox {
+    /** Maximum height of the list, in pixels. */
+    private static final double LIST_MAX_HEIGHT = 110;
+    /** Indent in pixels that aligns the list with the text beside the icon above it. */
     private static final double INDENT = 26;
 
-    private final AftercareViewModel model;
+    private final MaintenanceViewModel model;
     private final Texts texts;
 
-    VolumesPane(AftercareViewModel model) {
+    VolumesPane(MaintenanceViewModel model) {
         super(8);
         this.model = model;
         this.texts = model.texts();
         setId("aftercare-volumes");
-        SteadySign.orNothing(model.volumesProperty(), Inquiry.State::asking).subscribe(found -> {
-            getChildren().setAll(found.map(this::parts).orElse(List.of()));
-            setVisible(!getChildren().isEmpty());
-            setManaged(!getChildren().isEmpty());
-        });
+        DelayedBusyIndicator.ofOptional(model.volumesProperty(), AsyncValue.State::loading)
+                .subscribe(query -> {
+                    getChildren().setAll(query.map(this::contentFor).orElse(List.of()));
+                    setVisible(!getChildren().isEmpty());
+                    setManaged(!getChildren().isEmpty());
+                });
     }
 
-    private List<Node> parts(Inquiry.State<List<LocalVolume>> found) {
-        String node = model.chosenProperty().get();
-        if (found.asking()) {
-            return List.of(new Fact(
+    private List<Node> contentFor(AsyncValue.State<List<LocalVolume>> query) {
+        String node = model.selectionProperty().get();
+        if (query.loading()) {
+            return List.of(new IconText(
                     Icon.INFO, "h-running", texts.get("aftercare.volumes.looking", Map.of("node", node)), "h-small"));
         }
-        if (found.problem().isPresent()) {
+        if (query.problem().isPresent()) {
             return List.of(
-                    new Fact(
+                    new IconText(
                             Icon.WARNING,
                             "h-warn",
                             texts.get("aftercare.volumes.unknown", Map.of("node", node)),
                             "h-small"),
-                    new ProblemRow(found.problem().get(), texts));
+                    new ProblemRow(query.problem().get(), texts));
         }
-        return found.answer()
+        return query.value()
                 .filter(volumes -> !volumes.isEmpty())
                 .map(volumes -> List.of(
-                        new Fact(
+                        new IconText(
                                 Icon.WARNING,
                                 "h-warn",
                                 texts.get("aftercare.volumes.lost", Map.of("node", node)),
                                 "h-small"),
-                        list(volumes),
-                        tick()))
+                        volumeList(volumes),
+                        acceptanceCheckBox()))
                 .orElse(List.of());
     }
 
-    private Node list(List<LocalVolume> volumes) {
-        Column rows = new Column(4);
+    private Node volumeList(List<LocalVolume> volumes) {
+        CachingVBox rows = new CachingVBox(4);
         rows.setPadding(new Insets(0, 0, 0, INDENT));
         volumes.forEach(volume -> rows.getChildren()
-                .add(Words.of(
+                .add(Labels.wrapping(
                         volume.pods().isEmpty()
                                 ? volume.title()
                                 : texts.get(
                                         "aftercare.volumes.used",
                                         Map.of("volume", volume.title(), "pods", String.join(", ", volume.pods()))),
                         "h-small")));
-        Scroll scroll = Scroll.list("aftercare-volumes-list", texts.get("aftercare.volumes"), rows);
-        scroll.setMaxHeight(LIST);
+        UncachedScrollPane scroll =
+                UncachedScrollPane.focusableList("aftercare-volumes-list", texts.get("aftercare.volumes"), rows);
+        scroll.setMaxHeight(LIST_MAX_HEIGHT);
         return scroll;
     }
 
-    private Node tick() {
-        CheckBox losing = new CheckBox(texts.get("aftercare.volumes.accept"));
-        losing.setId("aftercare-losing");
-        losing.setAccessibleText(losing.getText());
-        Buttons.says(losing, texts.get("help.aftercare-losing"));
-        losing.setWrapText(true);
-        losing.selectedProperty().bindBidirectional(model.losingProperty());
-        return losing;
+    private Node acceptanceCheckBox() {
+        CheckBox acceptLoss = new CheckBox(texts.get("aftercare.volumes.accept"));
+        acceptLoss.setId("aftercare-losing");
+        acceptLoss.setAccessibleText(acceptLoss.getText());
+        Buttons.withHelp(acceptLoss, texts.get("help.aftercare-losing"));
+        acceptLoss.setWrapText(true);
+        acceptLoss.selectedProperty().bindBidirectional(model.volumeLossAcceptedProperty());
+        return acceptLoss;
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The page of a cluster that stands: the graph of its plan as it is now, its members, and what can be done to it. The
- * view-models are tested on recorded looks and a clock of the test's, without a toolkit.
+ * The dashboard of an existing cluster: the state of its plan, its nodes and the maintenance operations. The view
+ * models are tested without a toolkit, using recorded dry runs and a fake clock.
  */
 @NullMarked
 package dev.hearth.ui.page.cluster;

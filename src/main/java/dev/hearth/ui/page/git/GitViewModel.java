@@ -3,7 +3,7 @@ package dev.hearth.ui.page.git;
 
 import dev.hearth.domain.cluster.ClusterDraft.Git;
 import dev.hearth.domain.platform.GitTarget;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.SecretRef;
@@ -12,7 +12,7 @@ import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.SecretField;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -27,43 +27,46 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 
-/** The repository that Argo CD follows. What was typed for one kind is kept while another one is chosen. */
-public final class GitViewModel implements PageLogic {
+/**
+ * Edits the repository that Argo CD syncs from. Input for one repository kind is kept while another kind is selected.
+ */
+public final class GitViewModel implements PageModel {
     static final String TOKEN = "git.token";
     static final String PASSPHRASE = "git.passphrase";
     static final String HIGH_AVAILABILITY = "argo-cd.high-availability";
-    private static final Pattern LOGIN = Pattern.compile("(https?://)([^/\\s:@]*)(?::([^/\\s]*))?@(.*)");
-    /** No host's tokens are shorter, and hardly a name is longer. */
-    private static final int SHORTEST_TOKEN = 20;
+    private static final Pattern URL_WITH_CREDENTIALS = Pattern.compile("(https?://)([^/\\s:@]*)(?::([^/\\s]*))?@(.*)");
+    /** No Git host issues shorter tokens, and user names are rarely longer. */
+    private static final int MIN_TOKEN_LENGTH = 20;
 
     private final PageContext context;
     private final DraftModel model;
     private final Map<String, FieldModel> fields = new LinkedHashMap<>();
     private final SecretField token;
     private final SecretField passphrase;
-    private final TestViewModel test;
-    /** The places of the kinds that are not chosen now. */
-    private final Map<Kind, String> places = new EnumMap<>(Kind.class);
+    private final GitConnectionTestViewModel test;
+    /** The URLs or paths entered for the kinds that are not selected. */
+    private final Map<RepositoryKind, String> locationsByKind = new EnumMap<>(RepositoryKind.class);
 
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyStringWrapper primary = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper primaryText = new ReadOnlyStringWrapper("");
     private Runnable advance = () -> {};
-    private Kind shown;
-    /** Whose the token is; empty while no host is named. */
-    private String host = "";
+    private RepositoryKind lastKind;
+    /** The host that the token belongs to. Empty while no host is entered. */
+    private String tokenHost = "";
 
     public GitViewModel(PageContext context) {
         this.context = context;
         this.model = context.draft();
-        this.token = new SecretField(model, context.bench().secrets(), SecretRef.gitToken(), TOKEN);
-        this.passphrase = new SecretField(model, context.bench().secrets(), SecretRef.gitKeyPassphrase(), PASSPHRASE);
-        this.test = new TestViewModel(context);
-        this.shown = Kind.of(git());
-        field("kind", Git::kind, (g, text) -> choose(g, text));
-        field("place", Git::place, (g, text) -> new Git(g.kind(), text, g.branch(), g.key(), g.user(), g.ca()));
-        field("branch", Git::branch, (g, text) -> new Git(g.kind(), g.place(), text, g.key(), g.user(), g.ca()));
-        field("key", Git::key, (g, text) -> new Git(g.kind(), g.place(), g.branch(), text, g.user(), g.ca()));
-        field("user", Git::user, (g, text) -> new Git(g.kind(), g.place(), g.branch(), g.key(), text, g.ca()));
+        this.token = new SecretField(model, context.workbench().secrets(), SecretRef.gitToken(), TOKEN);
+        this.passphrase =
+                new SecretField(model, context.workbench().secrets(), SecretRef.gitKeyPassphrase(), PASSPHRASE);
+        this.test = new GitConnectionTestViewModel(context);
+        this.lastKind = RepositoryKind.of(git());
+        addField("kind", Git::kind, (g, text) -> switchKind(g, text));
+        addField("place", Git::location, (g, text) -> new Git(g.kind(), text, g.branch(), g.key(), g.user(), g.ca()));
+        addField("branch", Git::branch, (g, text) -> new Git(g.kind(), g.location(), text, g.key(), g.user(), g.ca()));
+        addField("key", Git::key, (g, text) -> new Git(g.kind(), g.location(), g.branch(), text, g.user(), g.ca()));
+        addField("user", Git::user, (g, text) -> new Git(g.kind(), g.location(), g.branch(), g.key(), text, g.ca()));
         fields.put(TOKEN, token.field());
         fields.put(PASSPHRASE, passphrase.field());
         fields.put(
@@ -74,92 +77,101 @@ public final class GitViewModel implements PageLogic {
                         draft -> draft.platform().highAvailability(),
                         (draft, text) -> draft.withPlatform(draft.platform().withHighAvailability(text))));
         for (FieldModel secret : List.of(token.field(), passphrase.field())) {
-            secret.textProperty().addListener((all, was, is) -> {
-                test.tell();
-                judge();
+            secret.textProperty().addListener((observable, oldValue, newValue) -> {
+                test.publishProblems();
+                recompute();
             });
         }
-        token.field().onLeft(() -> model.tell("token", missing()));
-        field("git.place").textProperty().addListener((all, was, is) -> test.forgetKey());
-        field("git.key").textProperty().addListener((all, was, is) -> test.forgetKey());
-        model.draftProperty().addListener((all, was, is) -> judge());
-        model.checkedProperty().addListener((all, was, is) -> judge());
-        test.stateProperty().addListener((all, was, is) -> judge());
-        field("git.place").onLeft(this::takeApart);
-        model.onOpened(this::takeApart);
-        model.keptProperty().addListener((all, was, is) -> judge());
-        judge();
+        token.field().onFocusLost(() -> model.reportProblems("token", findMissingToken()));
+        field("git.place").textProperty().addListener((observable, oldValue, newValue) -> test.clearPublicKey());
+        field("git.key").textProperty().addListener((observable, oldValue, newValue) -> test.clearPublicKey());
+        model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
+        model.validationProperty().addListener((observable, oldValue, newValue) -> recompute());
+        test.stateProperty().addListener((observable, oldValue, newValue) -> recompute());
+        field("git.place").onFocusLost(this::extractCredentials);
+        model.onOpened(this::extractCredentials);
+        model.keychainStateProperty().addListener((observable, oldValue, newValue) -> recompute());
+        recompute();
     }
 
-    private void field(String key, Function<Git, String> get, BiFunction<Git, String, Git> set) {
+    private void addField(String key, Function<Git, String> getter, BiFunction<Git, String, Git> setter) {
         fields.put(
                 "git." + key,
                 FieldModel.at(
                         model,
                         "git." + key,
-                        draft -> get.apply(draft.platform().git()),
+                        draft -> getter.apply(draft.platform().git()),
                         (draft, text) -> draft.withPlatform(draft.platform()
-                                .withGit(set.apply(draft.platform().git(), text)))));
-    }
-
-    /** An address of SSH is none of HTTPS: each kind has its own place, put aside while another is chosen. */
-    private Git choose(Git git, String kind) {
-        Git now = new Git(kind, git.place(), git.branch(), git.key(), git.user(), git.ca());
-        Kind before = Kind.of(git);
-        Kind after = Kind.of(now);
-        if (before == after || after == Kind.NONE) {
-            return now;
-        }
-        // With no repository wanted, the place is what was typed for the kind before.
-        Kind owner = before != Kind.NONE
-                ? before
-                : shown != Kind.NONE ? shown : Kind.of(new Git("", git.place(), "", "", ""));
-        places.put(owner, git.place());
-        shown = after;
-        return new Git(kind, places.getOrDefault(after, ""), git.branch(), git.key(), git.user(), git.ca());
-    }
-
-    static boolean hasLogin(String place) {
-        return LOGIN.matcher(place.strip()).matches();
+                                .withGit(setter.apply(draft.platform().git(), text)))));
     }
 
     /**
-     * Hosts show addresses for cloning with user and token in them: both go to their own fields, before the draft is
-     * saved.
+     * Switches the kind. An SSH URL is not an HTTPS URL, so each kind has its own location, which is set aside while
+     * another kind is selected.
      */
-    void takeApart() {
-        Matcher login = LOGIN.matcher(git().place().strip());
-        if (!login.matches() || Kind.of(git()) == Kind.NONE) {
-            own();
+    private Git switchKind(Git git, String kind) {
+        Git updated = new Git(kind, git.location(), git.branch(), git.key(), git.user(), git.ca());
+        RepositoryKind before = RepositoryKind.of(git);
+        RepositoryKind after = RepositoryKind.of(updated);
+        if (before == after || after == RepositoryKind.NONE) {
+            return updated;
+        }
+        // While no repository is selected, the location still belongs to the previously selected kind.
+        RepositoryKind owner = before != RepositoryKind.NONE
+                ? before
+                : lastKind != RepositoryKind.NONE
+                        ? lastKind
+                        : RepositoryKind.of(new Git("", git.location(), "", "", ""));
+        locationsByKind.put(owner, git.location());
+        lastKind = after;
+        return new Git(kind, locationsByKind.getOrDefault(after, ""), git.branch(), git.key(), git.user(), git.ca());
+    }
+
+    static boolean containsCredentials(String location) {
+        return URL_WITH_CREDENTIALS.matcher(location.strip()).matches();
+    }
+
+    /**
+     * Moves a user name and token embedded in the URL to their own fields before the draft is saved. Git hosts display
+     * clone URLs in this form.
+     */
+    void extractCredentials() {
+        Matcher matcher = URL_WITH_CREDENTIALS.matcher(git().location().strip());
+        if (!matcher.matches() || RepositoryKind.of(git()) == RepositoryKind.NONE) {
+            dropTokenIfHostChanged();
             return;
         }
-        if (Kind.of(git()) != Kind.HTTPS) {
+        if (RepositoryKind.of(git()) != RepositoryKind.HTTPS) {
             field("git.kind").textProperty().set("https");
-            places.values().removeIf(GitViewModel::hasLogin);
+            locationsByKind.values().removeIf(GitViewModel::containsCredentials);
         }
-        String name = login.group(2);
-        String password = Objects.requireNonNullElse(login.group(3), "");
-        // GitHub takes a token as the name, too, and then anything for a password.
-        boolean first = name.length() >= SHORTEST_TOKEN && password.length() < SHORTEST_TOKEN;
-        field("git.place").textProperty().set(login.group(1) + login.group(4));
-        own();
-        field("git.user").textProperty().set(first ? "" : name);
-        if (first || !password.isEmpty()) {
-            token.field().textProperty().set(first ? name : password);
+        String name = matcher.group(2);
+        String password = Objects.requireNonNullElse(matcher.group(3), "");
+        // GitHub also accepts a token as the user name, with any password.
+        boolean nameIsToken = name.length() >= MIN_TOKEN_LENGTH && password.length() < MIN_TOKEN_LENGTH;
+        field("git.place").textProperty().set(matcher.group(1) + matcher.group(4));
+        dropTokenIfHostChanged();
+        field("git.user").textProperty().set(nameIsToken ? "" : name);
+        if (nameIsToken || !password.isEmpty()) {
+            token.field().textProperty().set(nameIsToken ? name : password);
         }
     }
 
-    /** No host gets the token of another; one that was typed before a host was named is for the first. */
-    private void own() {
-        String now =
-                Kind.of(git()) == Kind.HTTPS ? new GitTarget.Https(git().place().strip(), "", "").host() : "";
-        if (!now.isEmpty() && !now.equals(host)) {
-            if (!host.isEmpty() || token.typed().isEmpty()) {
-                token.forget();
-                context.bench().secrets().forget(SecretRef.gitToken());
-                judge();
+    /**
+     * Ensures that a token is never sent to a different host. A token entered before any host belongs to the first host
+     * entered.
+     */
+    private void dropTokenIfHostChanged() {
+        String currentHost = RepositoryKind.of(git()) == RepositoryKind.HTTPS
+                ? new GitTarget.Https(git().location().strip(), "", "").host()
+                : "";
+        if (!currentHost.isEmpty() && !currentHost.equals(tokenHost)) {
+            if (!tokenHost.isEmpty() || token.typed().isEmpty()) {
+                token.clear();
+                context.workbench().secrets().remove(SecretRef.gitToken());
+                recompute();
             }
-            host = now;
+            tokenHost = currentHost;
         }
     }
 
@@ -174,80 +186,85 @@ public final class GitViewModel implements PageLogic {
     }
 
     @Override
-    public ObservableValue<Boolean> wanted() {
-        return model.draftProperty().map(draft -> draft.platform().wanted());
+    public ObservableValue<Boolean> applicable() {
+        return model.draftProperty().map(draft -> draft.platform().isEnabled());
     }
 
     @Override
     public ObservableValue<String> summary() {
         return model.draftProperty()
                 .map(draft -> context.texts()
-                        .get("git.summary." + Kind.of(draft.platform().git()).id()));
+                        .get("git.summary."
+                                + RepositoryKind.of(draft.platform().git()).id()));
     }
 
     @Override
     public ObservableValue<String> primaryText() {
-        return primary.getReadOnlyProperty();
+        return primaryText.getReadOnlyProperty();
     }
 
     /**
-     * Tests a repository at a server that was not tested as it stands, and then goes on by itself, unless somebody
-     * typed meanwhile; what it found is said once.
+     * Tests a remote repository that has not been tested with the current input, then advances automatically unless the
+     * input changed in the meantime. A test result stops the user only once.
      */
     @Override
-    public boolean primary() {
-        if (tested()) {
+    public boolean onPrimaryAction() {
+        if (isTested()) {
             return true;
         }
-        test(() -> {
-            if (test.stateProperty().get().phase() == TestViewModel.Phase.REACHED
-                    && test.current()
-                    && problems.get().stream().noneMatch(Problem::blocks)) {
+        runTest(() -> {
+            if (test.stateProperty().get().phase() == GitConnectionTestViewModel.Phase.SUCCEEDED
+                    && test.isResultCurrent()
+                    && problems.get().stream().noneMatch(Problem::isBlocking)) {
                 advance.run();
             }
         });
         return false;
     }
 
-    private boolean tested() {
-        Kind kind = Kind.of(git());
-        return kind == Kind.NONE || kind == Kind.FOLDER || test.current();
+    private boolean isTested() {
+        RepositoryKind kind = RepositoryKind.of(git());
+        return kind == RepositoryKind.NONE || kind == RepositoryKind.FOLDER || test.isResultCurrent();
     }
 
-    /** @param next goes to the next page, for a test that ends well */
+    /**
+     * Sets the navigation callback.
+     *
+     * @param next advances to the next page after a successful test
+     */
     public void onReady(Runnable next) {
         advance = next;
     }
 
     @Override
-    public void left() {
-        own();
+    public void onLeave() {
+        dropTokenIfHostChanged();
         test.stop();
     }
 
     @Override
     public void showProblems() {
-        fields.values().forEach(FieldModel::show);
+        fields.values().forEach(FieldModel::markTouched);
     }
 
-    /** Another cluster is opened. */
-    public void forget() {
-        test.forget();
-        token.forget();
-        passphrase.forget();
-        places.clear();
-        model.tell("token", List.of());
-        fields.values().forEach(FieldModel::hide);
-        shown = Kind.NONE;
-        host = "";
+    /** Discards input and test results when another cluster is opened. */
+    public void reset() {
+        test.reset();
+        token.clear();
+        passphrase.clear();
+        locationsByKind.clear();
+        model.reportProblems("token", List.of());
+        fields.values().forEach(FieldModel::markUntouched);
+        lastKind = RepositoryKind.NONE;
+        tokenHost = "";
     }
 
-    /** By path: {@code git.<key>}, {@code argo-cd.high-availability}. */
+    /** Returns the field at a path: {@code git.<key>} or {@code argo-cd.high-availability}. */
     public FieldModel field(String path) {
         return Objects.requireNonNull(fields.get(path), path);
     }
 
-    public TestViewModel test() {
+    public GitConnectionTestViewModel connectionTest() {
         return test;
     }
 
@@ -255,8 +272,9 @@ public final class GitViewModel implements PageLogic {
         return model;
     }
 
-    ObservableValue<Kind> kind() {
-        return model.draftProperty().map(draft -> Kind.of(draft.platform().git()));
+    ObservableValue<RepositoryKind> kind() {
+        return model.draftProperty()
+                .map(draft -> RepositoryKind.of(draft.platform().git()));
     }
 
     ObservableValue<Git> gitProperty() {
@@ -267,74 +285,77 @@ public final class GitViewModel implements PageLogic {
         return model.get().platform().git();
     }
 
-    /** From three nodes on; also when it was asked for before a node went, so that it can be taken back. */
+    /**
+     * Whether the option is shown: with three or more nodes, or if it was enabled before a node was removed, so that it
+     * can be turned off.
+     */
     ObservableValue<Boolean> offersHighAvailability() {
         return model.draftProperty()
                 .map(draft -> draft.nodes().size() >= 3
                         || draft.platform().highAvailability().strip().equals("yes"));
     }
 
-    String cluster() {
+    String clusterName() {
         return model.get().name().strip();
     }
 
-    /** Tests, or stops; what is missing for it is shown at its field. */
-    public void testOrStop() {
+    /** Starts the connection test, or stops a running one. Missing input is shown at its field. */
+    public void toggleConnectionTest() {
         if (!test.stop()) {
-            test(() -> {});
+            runTest(() -> {});
         }
     }
 
-    private void test(Runnable then) {
-        fields.values().forEach(FieldModel::show);
-        if (missing().isEmpty()) {
-            test.run(then);
+    private void runTest(Runnable onFinished) {
+        fields.values().forEach(FieldModel::markTouched);
+        if (findMissingToken().isEmpty()) {
+            test.start(onFinished);
         }
     }
 
-    /** In a repository of others: the user gives Hearth a branch of its own there. */
-    void useOwnBranch() {
-        field("git.branch").textProperty().set(test.own());
-        test.run();
+    /** Switches to a branch dedicated to Hearth, for a repository that has other content. */
+    void useDedicatedBranch() {
+        field("git.branch").textProperty().set(test.dedicatedBranch());
+        test.start();
     }
 
-    /** In a repository of others: the user names another one. */
-    void useAnother() {
-        test.forget();
+    /** Clears the location so that the user can replace a repository that has other content. */
+    void clearRepository() {
+        test.reset();
         field("git.place").textProperty().set("");
     }
 
-    /** Gets the public half of the key, and makes the key when there is none. */
+    /** Loads the public key, generating the key pair if there is none. */
     public void showKey() {
-        field("git.place").show();
+        field("git.place").markTouched();
         test.showKey();
     }
 
-    private List<Problem> missing() {
-        boolean lacks = wanted().getValue()
-                && Kind.of(git()) == Kind.HTTPS
-                && context.bench().secrets().find(SecretRef.gitToken()).isEmpty();
-        return lacks
+    private List<Problem> findMissingToken() {
+        boolean missing = applicable().getValue()
+                && RepositoryKind.of(git()) == RepositoryKind.HTTPS
+                && context.workbench().secrets().find(SecretRef.gitToken()).isEmpty();
+        return missing
                 ? List.of(Problem.blocking(
                                 ProblemCode.GIT_TOKEN_MISSING,
                                 Map.of(
                                         "url",
-                                        git().place(),
+                                        git().location(),
                                         "user",
                                         git().user().isBlank() ? "git" : git().user()))
-                        .at(Field.of(TOKEN)))
+                        .withField(FieldPath.of(TOKEN)))
                 : List.of();
     }
 
-    private void judge() {
+    private void recompute() {
         List<Problem> found =
                 new ArrayList<>(model.problems(path -> path.startsWith("git.") || path.equals(HIGH_AVAILABILITY)));
-        found.addAll(missing());
-        if (wanted().getValue()) {
+        found.addAll(findMissingToken());
+        if (applicable().getValue()) {
             found.addAll(test.problems());
         }
         problems.set(List.copyOf(found));
-        boolean testing = test.stateProperty().get().phase() == TestViewModel.Phase.TESTING;
-        primary.set(tested() ? "" : context.texts().get(testing ? "git.testing" : "git.test-and-next"));
+        boolean testing = test.stateProperty().get().phase() == GitConnectionTestViewModel.Phase.TESTING;
+        primaryText.set(isTested() ? "" : context.texts().get(testing ? "git.testing" : "git.test-and-next"));
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The page of the repository that Argo CD follows: which one, how Hearth gets in, a test of that, and what will be
- * written. Its view-models are tested without a toolkit.
+ * The Git page: the repository that Argo CD syncs from, its credentials, a connection test, and what will be written.
+ * The view models are tested without a toolkit.
  */
 @NullMarked
 package dev.hearth.ui.page.git;

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.network;
 
-import dev.hearth.domain.problem.Field;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Columns;
-import dev.hearth.ui.component.PageScroll;
-import dev.hearth.ui.component.TextRow;
-import dev.hearth.ui.component.UndoButtons;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.PageScrollPanes;
+import dev.hearth.ui.control.ResponsiveColumns;
+import dev.hearth.ui.control.TextRow;
+import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.Ticker;
-import dev.hearth.ui.wizard.Page;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -24,8 +24,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Addresses as fields at the left and as a map at the right. */
-public final class NetworkPage implements Page {
+/** The Network page: address fields on the left and the subnet map on the right. */
+public final class NetworkPage implements WizardPage {
     private static final List<String> KEYS = List.of(
             "name",
             "network.subnet",
@@ -38,77 +38,77 @@ public final class NetworkPage implements Page {
             "network.traefik",
             "network.api-name");
 
-    /** Form and map side by side, in pixels. */
-    private static final double BOTH = 740;
+    /** Minimum width in pixels at which the form and the map are shown side by side. */
+    private static final double TWO_COLUMN_MIN_WIDTH = 740;
 
-    /** Ages are in minutes. */
-    private static final Duration TICK = Duration.ofSeconds(10);
+    /** This is often enough, because ages are shown in minutes. */
+    private static final Duration AGE_UPDATE_INTERVAL = Duration.ofSeconds(10);
 
     private final NetworkViewModel model;
     private final List<TextRow> rows = new ArrayList<>();
-    private final LookLine looking;
+    private final NetworkScanBar scanBar;
     private final Node view;
 
     public NetworkPage(NetworkViewModel model, Texts texts, InstantSource clock) {
         this.model = model;
         Card form = new Card(Icon.CLUSTER, texts.get("network.form.title"))
-                .withTools(Buttons.says(
-                        Buttons.of("propose", Icon.PROPOSE, texts.get("network.propose"), model::propose),
+                .withHeaderControls(Buttons.withHelp(
+                        Buttons.of("propose", Icon.SUGGEST, texts.get("network.propose"), model::suggestAddresses),
                         texts.get("help.propose")));
         form.setSpacing(7);
         for (String key : KEYS) {
             TextRow row = new TextRow(model.field(key), key, texts, key.equals("name") ? "h-name" : "h-mono");
             if (key.equals("network.vip")) {
-                row.saying(model.apiNode()
+                row.withHintOverride(model.apiNode()
                         .map(node -> node.isEmpty() ? "" : texts.get("input.network.vip.own", Map.of("node", node))));
             }
             if (key.startsWith("network.") && !key.equals("network.subnet")) {
-                String usual = row.input().getPromptText();
-                row.over(model.claimsProperty()
-                        .map(claims ->
-                                claims.map(some -> Example.of(key, usual, some)).orElse("")));
+                String defaultExample = row.input().getPromptText();
+                row.withDefault(model.claimsProperty()
+                        .map(claims -> claims.map(value -> AddressPlaceholder.of(key, defaultExample, value))
+                                .orElse("")));
             }
             rows.add(row);
             form.getChildren().add(row);
         }
-        // As high as its fields, however long the other side is.
-        VBox left = new Column(form);
+        // The wrapper keeps the form at its own height, however tall the right column is.
+        VBox left = new CachingVBox(form);
         left.setPrefWidth(424);
         left.setMinWidth(384);
         UndoButtons undo = new UndoButtons("network", model.history(), texts);
-        OwnerWords words = new OwnerWords(texts, model.look(), clock);
-        looking = new LookLine(model.look(), texts, clock);
-        MapCard map = new MapCard(model, words, undo, looking, texts);
-        ConflictsCard conflicts = new ConflictsCard(model, words, texts);
+        AddressOwnerLabels labels = new AddressOwnerLabels(texts, model.scan(), clock);
+        scanBar = new NetworkScanBar(model.scan(), texts, clock);
+        SubnetMapCard map = new SubnetMapCard(model, labels, undo, scanBar, texts);
+        AddressConflictsCard conflicts = new AddressConflictsCard(model, labels, texts);
         RouterCard router = new RouterCard(model, texts, clock);
-        VBox right = new Column(16, map, conflicts, router);
+        VBox right = new CachingVBox(16, map, conflicts, router);
         right.setPrefWidth(576);
         VBox.setVgrow(map, Priority.ALWAYS);
         HBox.setHgrow(right, Priority.ALWAYS);
-        view = PageScroll.around(new Columns(left, right, BOTH));
+        view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
         view.setId("network-scroll");
-        Ticker.whileShown(view, TICK, () -> {
-            looking.tick();
-            map.tick();
-            conflicts.tick();
-            router.tick();
+        Ticker.whileShown(view, AGE_UPDATE_INTERVAL, () -> {
+            scanBar.updateStatus();
+            map.updateSightings();
+            conflicts.updateDeviceLabels();
+            router.updateCheckStatus();
         });
-        undo.listen(view);
+        undo.installShortcuts(view);
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 
     @Override
     public Node view() {
-        looking.tick();
+        scanBar.updateStatus();
         return view;
     }
 
     @Override
-    public void focus(Field field) {
+    public void focus(FieldPath field) {
         rows.stream()
                 .filter(row -> row.model().field().equals(field))
                 .findFirst()

@@ -2,26 +2,26 @@
 package dev.hearth.ui.page.network;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterDrafts;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.net.AddressPlan;
-import dev.hearth.domain.net.AddressPlanner;
-import dev.hearth.domain.net.AddressRange;
-import dev.hearth.domain.net.Claim;
-import dev.hearth.domain.net.Claims;
-import dev.hearth.domain.net.Conflict;
-import dev.hearth.domain.net.Ipv4;
-import dev.hearth.domain.net.Lan;
-import dev.hearth.domain.net.Owner;
+import dev.hearth.domain.network.AddressClaim;
+import dev.hearth.domain.network.AddressClaims;
+import dev.hearth.domain.network.AddressConflict;
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.AddressPlan;
+import dev.hearth.domain.network.AddressPlanner;
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.Lan;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.port.Network.Interface;
+import dev.hearth.port.LocalNetwork.LocalInterface;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
-import dev.hearth.ui.draft.History;
+import dev.hearth.ui.draft.UndoHistory;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -36,62 +36,62 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.value.ObservableValue;
 
-/** The address plan as fields and as claims on a map, which follow each other. */
-public final class NetworkViewModel implements PageLogic {
+/** Edits the address plan and keeps its fields and the claims on the subnet map in sync. */
+public final class NetworkViewModel implements PageModel {
     private final PageContext context;
     private final DraftModel model;
     private final ObservableValue<List<Problem>> remarks;
     private final List<FieldModel> fields;
-    private final History<Named> history;
+    private final UndoHistory<UndoState> history;
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Optional<Claims>> claims = new ReadOnlyObjectWrapper<>(Optional.empty());
-    private final SimpleBooleanProperty roomless = new SimpleBooleanProperty(false);
-    private final LookViewModel look;
-    private final RouterCheck router;
-    private List<Interface> interfaces = List.of();
-    private boolean asked;
+    private final ReadOnlyObjectWrapper<Optional<AddressClaims>> claims = new ReadOnlyObjectWrapper<>(Optional.empty());
+    private final SimpleBooleanProperty noFreeAddresses = new SimpleBooleanProperty(false);
+    private final NetworkScanViewModel scan;
+    private final DhcpLeaseCheck router;
+    private List<LocalInterface> interfaces = List.of();
+    private boolean interfacesRequested;
 
     public NetworkViewModel(PageContext context) {
         this.context = context;
         this.model = context.draft();
-        this.remarks = model.told(path -> path.startsWith("network."));
+        this.remarks = model.reportedProblems(path -> path.startsWith("network."));
         this.fields = List.of(
                 FieldModel.at(model, "name", ClusterDraft::name, ClusterDraft::withName),
-                lens("subnet", ClusterDraft.Network::subnet, NetworkTexts::subnet),
-                lens("gateway", ClusterDraft.Network::gateway, NetworkTexts::gateway),
-                lens("dns", ClusterDraft.Network::dns, NetworkTexts::dns),
-                lens("dhcp", ClusterDraft.Network::dhcp, NetworkTexts::dhcp),
-                lens("reserved", ClusterDraft.Network::reserved, NetworkTexts::reserved),
-                lens("vip", ClusterDraft.Network::vip, NetworkTexts::vip),
-                lens("pool", ClusterDraft.Network::pool, NetworkTexts::pool),
-                lens("traefik", ClusterDraft.Network::traefik, NetworkTexts::traefik),
-                lens("api-name", ClusterDraft.Network::apiName, NetworkTexts::apiName));
-        this.history = new History<>(
+                networkField("subnet", ClusterDraft.Network::subnet, NetworkDraftEdits::withSubnet),
+                networkField("gateway", ClusterDraft.Network::gateway, NetworkDraftEdits::withGateway),
+                networkField("dns", ClusterDraft.Network::dns, NetworkDraftEdits::withDns),
+                networkField("dhcp", ClusterDraft.Network::dhcp, NetworkDraftEdits::withDhcp),
+                networkField("reserved", ClusterDraft.Network::reserved, NetworkDraftEdits::withReserved),
+                networkField("vip", ClusterDraft.Network::vip, NetworkDraftEdits::withVip),
+                networkField("pool", ClusterDraft.Network::pool, NetworkDraftEdits::withPool),
+                networkField("traefik", ClusterDraft.Network::traefik, NetworkDraftEdits::withTraefik),
+                networkField("api-name", ClusterDraft.Network::apiName, NetworkDraftEdits::withApiName));
+        this.history = new UndoHistory<>(
                 model,
-                draft -> new Named(
-                        draft.name(), draft.network(), draft.decisions().own()),
-                (draft, named) -> draft.withName(named.name())
-                        .withNetwork(named.network())
-                        .withDecisions(draft.decisions().withOwn(named.own())));
-        fields.forEach(field -> field.onLeft(history::settle));
-        model.draftProperty().addListener((all, was, is) -> reckon());
-        model.checkedProperty().addListener((all, was, is) -> judge());
-        model.onOpened(() -> asked = false);
-        claims.addListener((all, was, is) -> roomless.set(false));
-        this.look = new LookViewModel(context, claims, history);
-        this.router = new RouterCheck(context, claims);
-        reckon();
+                draft -> new UndoState(
+                        draft.name(), draft.network(), draft.decisions().knownDeviceIds()),
+                (draft, state) -> draft.withName(state.name())
+                        .withNetwork(state.network())
+                        .withDecisions(draft.decisions().withKnownDevices(state.ownDevices())));
+        fields.forEach(field -> field.onFocusLost(history::commit));
+        model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
+        model.validationProperty().addListener((observable, oldValue, newValue) -> recomputeProblems());
+        model.onOpened(() -> interfacesRequested = false);
+        claims.addListener((observable, oldValue, newValue) -> noFreeAddresses.set(false));
+        this.scan = new NetworkScanViewModel(context, claims, history);
+        this.router = new DhcpLeaseCheck(context, claims);
+        recompute();
     }
 
-    private FieldModel lens(
+    private FieldModel networkField(
             String key,
-            Function<ClusterDraft.Network, String> get,
-            BiFunction<ClusterDraft.Network, String, ClusterDraft.Network> set) {
+            Function<ClusterDraft.Network, String> getter,
+            BiFunction<ClusterDraft.Network, String, ClusterDraft.Network> setter) {
         return FieldModel.at(
                 model,
                 "network." + key,
-                draft -> get.apply(draft.network()),
-                (draft, text) -> draft.withNetwork(set.apply(draft.network(), text)));
+                draft -> getter.apply(draft.network()),
+                (draft, text) -> draft.withNetwork(setter.apply(draft.network(), text)));
     }
 
     @Override
@@ -105,7 +105,7 @@ public final class NetworkViewModel implements PageLogic {
     }
 
     @Override
-    public ObservableValue<List<Problem>> remarks() {
+    public ObservableValue<List<Problem>> nonBlockingErrors() {
         return remarks;
     }
 
@@ -114,40 +114,41 @@ public final class NetworkViewModel implements PageLogic {
         return model.draftProperty().map(draft -> draft.network().subnet());
     }
 
-    /** Asks the desktop for its interfaces once for each draft, and fills in what nobody has entered. */
+    /** Detects the workstation's network interfaces once per draft, and fills in the form if it is empty. */
     @Override
-    public void entered() {
-        if (!asked) {
-            asked = true;
+    public void onEnter() {
+        if (!interfacesRequested) {
+            interfacesRequested = true;
             context.background().execute(() -> {
-                List<Interface> found = context.bench().network().interfaces();
-                context.ui().execute(() -> heard(found));
+                List<LocalInterface> detected = context.workbench().network().interfaces();
+                context.ui().execute(() -> onInterfacesDetected(detected));
             });
         }
     }
 
     @Override
-    public void left() {
-        look.stop();
+    public void onLeave() {
+        scan.stop();
         router.stop();
     }
 
     @Override
     public void showProblems() {
-        fields.forEach(FieldModel::show);
+        fields.forEach(FieldModel::markTouched);
     }
 
     /**
-     * What is entered on this page.
+     * The input of this page, as recorded for undo.
      *
-     * @param own machines at planned addresses that the user called theirs
+     * @param ownDevices the devices at planned addresses that the user marked as their own
      */
-    public record Named(String name, ClusterDraft.Network network, Set<String> own) {}
+    public record UndoState(String name, ClusterDraft.Network network, Set<String> ownDevices) {}
 
     /**
-     * A step is a field that was left, a block that was dropped, a machine that was called the user's, or a proposal.
+     * Returns the undo history. One step is leaving a field, dropping a block, marking a device or applying a
+     * suggestion.
      */
-    public History<Named> history() {
+    public UndoHistory<UndoState> history() {
         return history;
     }
 
@@ -158,42 +159,42 @@ public final class NetworkViewModel implements PageLogic {
                 .orElseThrow();
     }
 
-    /** Name of the server whose own address the API has, in an adopted cluster without a shared one; else empty. */
+    /** For an imported cluster without a VIP, the name of the server whose address the API uses. Otherwise empty. */
     public ObservableValue<String> apiNode() {
-        return model.checkedProperty()
+        return model.validationProperty()
                 .map(checked -> Optional.ofNullable(checked.spec())
                         .flatMap(ClusterSpec::apiNode)
                         .map(NodeSpec::name)
                         .orElse(""));
     }
 
-    /** Who has which addresses; empty while the subnet cannot be read. */
-    public ReadOnlyObjectProperty<Optional<Claims>> claimsProperty() {
+    /** The owners of the subnet's addresses. Empty while the subnet is invalid. */
+    public ReadOnlyObjectProperty<Optional<AddressClaims>> claimsProperty() {
         return claims.getReadOnlyProperty();
     }
 
-    public ObservableValue<List<Conflict>> conflicts() {
-        return claims.map(some -> some.map(Claims::conflicts).orElse(List.of()));
+    public ObservableValue<List<AddressConflict>> conflicts() {
+        return claims.map(value -> value.map(AddressClaims::conflicts).orElse(List.of()));
     }
 
-    /** Which addresses the router hands out, as far as that can be seen. */
-    public RouterCheck router() {
+    /** Returns the check of the router's DHCP range, as far as it can be observed. */
+    public DhcpLeaseCheck router() {
         return router;
     }
 
-    /** Who is there already. */
-    public LookViewModel look() {
-        return look;
+    /** Returns the scan for devices already on the network. */
+    public NetworkScanViewModel scan() {
+        return scan;
     }
 
-    /** The plan as far as it can be read, for the router's recipe. */
+    /** Returns the address plan if it can be parsed, for the router instructions. */
     public Optional<AddressPlan> plan() {
-        return ClusterDrafts.lan(model.get())
-                .flatMap(lan -> claims.get().flatMap(some -> {
+        return ClusterDraftValidator.parseLan(model.get())
+                .flatMap(lan -> claims.get().flatMap(value -> {
                     Optional<Ipv4> vip =
-                            some.of(Owner.VIP).map(AddressRange::first).or(this::own);
-                    Optional<AddressRange> pool = some.of(Owner.POOL);
-                    Optional<AddressRange> traefik = some.of(Owner.TRAEFIK);
+                            value.of(AddressOwner.VIP).map(AddressRange::first).or(this::serverApiAddress);
+                    Optional<AddressRange> pool = value.of(AddressOwner.POOL);
+                    Optional<AddressRange> traefik = value.of(AddressOwner.TRAEFIK);
                     return vip.isPresent() && pool.isPresent() && traefik.isPresent()
                             ? Optional.of(new AddressPlan(
                                     lan, vip.get(), pool.get(), traefik.get().first()))
@@ -202,101 +203,101 @@ public final class NetworkViewModel implements PageLogic {
     }
 
     /**
-     * The API's address where that is an adopted server's own: on the map it is that server's alone, and no proposal
-     * changes it.
+     * Returns the API address if it is an imported server's own. The map assigns it to that server only, and
+     * suggestions never change it.
      */
-    private Optional<Ipv4> own() {
+    private Optional<Ipv4> serverApiAddress() {
         return claims.get()
-                .filter(some -> some.of(Owner.VIP).isEmpty())
-                .flatMap(some -> Ipv4.parse(model.get().network().vip().strip()));
+                .filter(value -> value.of(AddressOwner.VIP).isEmpty())
+                .flatMap(value -> Ipv4.parse(model.get().network().vip().strip()));
     }
 
-    /** Whether the last proposal found no room, and the addresses are still the same. */
-    public ObservableValue<Boolean> noRoom() {
-        return roomless;
+    /** Whether the last suggestion found no free addresses and the input is unchanged since. */
+    public ObservableValue<Boolean> noFreeAddressesProperty() {
+        return noFreeAddresses;
     }
 
     /**
-     * Enters a VIP, a pool and an address for Traefik that are in nobody's way; without a subnet it shows that this is
-     * missing.
+     * Fills in a conflict-free VIP, MetalLB pool and ingress IP. If the subnet is missing, shows that problem instead.
      */
-    public void propose() {
-        field("network.subnet").show();
-        history.step(this::enterProposal);
+    public void suggestAddresses() {
+        field("network.subnet").markTouched();
+        history.runAsStep(this::applySuggestion);
     }
 
-    private void enterProposal() {
-        Optional<Lan> lan = ClusterDrafts.lan(model.get()).map(this::withDesktop);
-        Optional<AddressPlan> plan =
-                lan.flatMap(some -> AddressPlanner.propose(some, AddressPlanner.USUAL_POOL, look.strangers())
-                        .or(() -> AddressPlanner.propose(some, AddressPlanner.USUAL_POOL)));
-        plan.ifPresent(found -> {
-            Ipv4 vip = own().orElse(found.vip());
-            model.edit(draft -> draft.withNetwork(NetworkTexts.traefik(
-                    NetworkTexts.pool(
-                            NetworkTexts.vip(draft.network(), vip.toString()),
-                            found.pool().toString()),
-                    found.traefik().toString())));
+    private void applySuggestion() {
+        Optional<Lan> lan = ClusterDraftValidator.parseLan(model.get()).map(this::withWorkstation);
+        Optional<AddressPlan> plan = lan.flatMap(
+                value -> AddressPlanner.suggest(value, AddressPlanner.DEFAULT_POOL_SIZE, scan.foreignAddresses())
+                        .or(() -> AddressPlanner.suggest(value, AddressPlanner.DEFAULT_POOL_SIZE)));
+        plan.ifPresent(suggestion -> {
+            Ipv4 vip = serverApiAddress().orElse(suggestion.vip());
+            model.edit(draft -> draft.withNetwork(NetworkDraftEdits.withTraefik(
+                    NetworkDraftEdits.withPool(
+                            NetworkDraftEdits.withVip(draft.network(), vip.toString()),
+                            suggestion.pool().toString()),
+                    suggestion.traefik().toString())));
         });
-        roomless.set(lan.isPresent() && plan.isEmpty());
+        noFreeAddresses.set(lan.isPresent() && plan.isEmpty());
     }
 
-    /** A block was dragged there; Traefik's address goes along with the pool that it is in. */
-    public void move(Owner owner, AddressRange to) {
+    /** Moves a dragged block to a range. The ingress IP moves with the pool that contains it. */
+    public void move(AddressOwner owner, AddressRange target) {
         switch (owner.kind()) {
-            case VIP -> edit(NetworkTexts::vip, to);
-            case TRAEFIK -> edit(NetworkTexts::traefik, to);
-            case DHCP -> edit(NetworkTexts::dhcp, to);
-            case RESERVED -> edit(NetworkTexts::reserved, to);
-            case POOL -> movePool(to);
+            case VIP -> edit(NetworkDraftEdits::withVip, target);
+            case TRAEFIK -> edit(NetworkDraftEdits::withTraefik, target);
+            case DHCP -> edit(NetworkDraftEdits::withDhcp, target);
+            case RESERVED -> edit(NetworkDraftEdits::withReserved, target);
+            case POOL -> movePool(target);
             default -> throw new IllegalArgumentException(owner + " does not move");
         }
     }
 
-    private void movePool(AddressRange to) {
-        Optional<AddressRange> from = claims.get().flatMap(some -> some.of(Owner.POOL));
+    private void movePool(AddressRange target) {
+        Optional<AddressRange> from = claims.get().flatMap(value -> value.of(AddressOwner.POOL));
         Optional<Ipv4> traefik =
-                claims.get().flatMap(some -> some.of(Owner.TRAEFIK)).map(AddressRange::first);
+                claims.get().flatMap(value -> value.of(AddressOwner.TRAEFIK)).map(AddressRange::first);
         boolean typed = !model.get().network().traefik().isBlank();
-        edit(NetworkTexts::pool, to);
+        edit(NetworkDraftEdits::withPool, target);
         if (typed && from.isPresent() && traefik.isPresent() && from.get().contains(traefik.get())) {
-            long offset = from.get().size() == to.size()
-                    ? to.first().bits() - from.get().first().bits()
+            long offset = from.get().size() == target.size()
+                    ? target.first().bits() - from.get().first().bits()
                     : 0;
             Ipv4 moved = traefik.get().plus(offset);
-            edit(NetworkTexts::traefik, AddressRange.single(to.contains(moved) ? moved : to.first()));
+            edit(NetworkDraftEdits::withTraefik, AddressRange.single(target.contains(moved) ? moved : target.first()));
         }
     }
 
-    private void edit(BiFunction<ClusterDraft.Network, String, ClusterDraft.Network> set, AddressRange range) {
-        model.edit(draft -> draft.withNetwork(set.apply(draft.network(), range.toString())));
+    private void edit(BiFunction<ClusterDraft.Network, String, ClusterDraft.Network> setter, AddressRange range) {
+        model.edit(draft -> draft.withNetwork(setter.apply(draft.network(), range.toString())));
     }
 
-    private void heard(List<Interface> found) {
-        interfaces = found;
-        if (model.get().network().equals(ClusterDraft.Network.empty()) && !found.isEmpty()) {
-            Interface first = found.getFirst();
+    private void onInterfacesDetected(List<LocalInterface> detected) {
+        interfaces = detected;
+        if (model.get().network().equals(ClusterDraft.Network.empty()) && !detected.isEmpty()) {
+            LocalInterface first = detected.getFirst();
             String gateway = first.gateway() == null ? "" : first.gateway().toString();
             String dhcp =
                     Lan.factoryDhcp(first.subnet()).map(AddressRange::toString).orElse("");
-            history.without(() -> {
+            history.runUntracked(() -> {
                 model.edit(draft -> draft.withNetwork(
                         new ClusterDraft.Network(first.subnet().toString(), gateway, gateway, dhcp, "", "", "", "")));
-                enterProposal();
+                applySuggestion();
             });
         }
-        reckon();
+        recompute();
     }
 
-    private Lan withDesktop(Lan lan) {
-        return lan.withDesktop(desktop(lan.subnet()::contains).orElse(null));
+    private Lan withWorkstation(Lan lan) {
+        return lan.withWorkstation(
+                findWorkstationAddress(lan.subnet()::contains).orElse(null));
     }
 
-    private Optional<Ipv4> desktop(Predicate<Ipv4> inside) {
-        return interfaces.stream().map(Interface::address).filter(inside).findFirst();
+    private Optional<Ipv4> findWorkstationAddress(Predicate<Ipv4> inside) {
+        return interfaces.stream().map(LocalInterface::address).filter(inside).findFirst();
     }
 
-    private void judge() {
+    private void recomputeProblems() {
         List<String> order = fields.stream().map(field -> field.field().path()).toList();
         problems.set(model.problems(path -> path.equals("name") || path.startsWith("network.")).stream()
                 .sorted(Comparator.comparingInt(problem ->
@@ -304,14 +305,16 @@ public final class NetworkViewModel implements PageLogic {
                 .toList());
     }
 
-    private void reckon() {
-        judge();
-        claims.set(ClusterDrafts.claims(model.get())
-                .map(some -> desktop(some.subnet()::contains)
-                        .map(address -> new Claims(
-                                some.subnet(),
-                                Stream.concat(some.list().stream(), Stream.of(Claim.of(Owner.DESKTOP, address)))
+    private void recompute() {
+        recomputeProblems();
+        claims.set(ClusterDraftValidator.parseClaims(model.get())
+                .map(value -> findWorkstationAddress(value.subnet()::contains)
+                        .map(address -> new AddressClaims(
+                                value.subnet(),
+                                Stream.concat(
+                                                value.list().stream(),
+                                                Stream.of(AddressClaim.of(AddressOwner.DESKTOP, address)))
                                         .toList()))
-                        .orElse(some)));
+                        .orElse(value)));
     }
 }

@@ -2,21 +2,21 @@
 package dev.hearth.ui.page.network;
 
 import atlantafx.base.theme.Styles;
-import dev.hearth.domain.net.AddressRange;
-import dev.hearth.domain.net.DhcpAdvice;
-import dev.hearth.domain.net.Ipv4;
-import dev.hearth.domain.net.Lease;
-import dev.hearth.domain.net.Occupancy;
-import dev.hearth.domain.net.Owner;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Age;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.CopyArea;
-import dev.hearth.ui.component.Dropdown;
-import dev.hearth.ui.component.Fact;
-import dev.hearth.ui.component.Words;
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.DhcpAdvice;
+import dev.hearth.domain.network.DhcpLease;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.NetworkScanResult;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.CopyableTextArea;
+import dev.hearth.ui.control.Dropdown;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.RelativeTime;
 import dev.hearth.ui.fx.Icon;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -35,58 +35,61 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** What to enter at the router, to be copied; and whether the leases that the nodes have fit to it. */
-final class RouterCard extends Column {
-    /** So many letters of a line are seen before it is broken. */
-    private static final int WIDE = 66;
+/** Shows the router settings to copy, and whether the nodes' DHCP leases agree with them. */
+final class RouterCard extends CachingVBox {
+    /** The number of characters that fit on a line before it wraps. */
+    private static final int LINE_WIDTH = 66;
 
     private final NetworkViewModel model;
     private final Texts texts;
-    private final RouterRecipe recipe;
-    private final ComboBox<Router> router;
-    private final CopyArea area;
-    private final Label none = Words.of("", "h-muted");
-    private final VBox leases = new Column(6);
-    private final Label asked = Words.of("", "h-small", "h-muted");
+    private final RouterInstructions instructions;
+    private final ComboBox<RouterType> router;
+    private final CopyableTextArea area;
+    private final Label placeholder = Labels.wrapping("", "h-muted");
+    private final VBox leases = new CachingVBox(6);
+    private final Label checkStatus = Labels.wrapping("", "h-small", "h-muted");
     private final InstantSource clock;
 
     RouterCard(NetworkViewModel model, Texts texts, InstantSource clock) {
         this.clock = clock;
         this.model = model;
         this.texts = texts;
-        this.recipe = new RouterRecipe(texts);
-        area = new CopyArea("router-recipe", texts.get("router.recipe"), texts);
-        area.setWrap();
+        this.instructions = new RouterInstructions(texts);
+        area = new CopyableTextArea("router-recipe", texts.get("router.recipe"), texts);
+        area.enableWrapping();
         area.managedProperty().bind(area.visibleProperty());
         router = new Dropdown<>(
                 "router",
                 texts.get("router.title"),
                 texts.get("help.router"),
-                some -> texts.get("router." + some.id()));
-        router.getItems().setAll(Router.values());
+                type -> texts.get("router." + type.id()));
+        router.getItems().setAll(RouterType.values());
         router.getSelectionModel().selectFirst();
-        router.valueProperty().addListener((all, was, is) -> show());
-        none.setText(texts.get("router.none"));
-        none.visibleProperty().bind(area.visibleProperty().not());
-        none.managedProperty().bind(none.visibleProperty());
+        router.valueProperty().addListener((observable, oldValue, newValue) -> show());
+        placeholder.setText(texts.get("router.none"));
+        placeholder.visibleProperty().bind(area.visibleProperty().not());
+        placeholder.managedProperty().bind(placeholder.visibleProperty());
         leases.setId("router-leases");
         leases.managedProperty().bind(leases.visibleProperty());
-        Button check = Buttons.says(
-                Buttons.of(
-                        "router-check", Icon.RETRY, texts.get("router.check"), model.router()::askOrStop, Styles.SMALL),
+        Button check = Buttons.withHelp(
+                Buttons.of("router-check", Icon.RETRY, texts.get("router.check"), model.router()::toggle, Styles.SMALL),
                 texts.get("help.router-check"));
         check.textProperty()
-                .bind(model.router().asking().map(asking -> texts.get(asking ? "router.check.stop" : "router.check")));
+                .bind(model.router()
+                        .runningProperty()
+                        .map(running -> texts.get(running ? "router.check.stop" : "router.check")));
         check.setMinWidth(USE_PREF_SIZE);
-        asked.setId("router-asked");
-        HBox.setHgrow(asked, Priority.ALWAYS);
-        HBox line = new HBox(10, check, asked);
+        checkStatus.setId("router-asked");
+        HBox.setHgrow(checkStatus, Priority.ALWAYS);
+        HBox line = new HBox(10, check, checkStatus);
         line.setAlignment(Pos.CENTER_LEFT);
         line.visibleProperty().bind(leases.visibleProperty());
         line.managedProperty().bind(line.visibleProperty());
-        getChildren().add(new Card(Icon.ROUTES, texts.get("router.title"), none, area, leases, line).withTools(router));
-        model.claimsProperty().addListener((all, was, is) -> show());
-        model.look().seen().addListener((all, was, is) -> show());
+        getChildren()
+                .add(new Card(Icon.INGRESS, texts.get("router.title"), placeholder, area, leases, line)
+                        .withHeaderControls(router));
+        model.claimsProperty().addListener((observable, oldValue, newValue) -> show());
+        model.scan().occupancy().addListener((observable, oldValue, newValue) -> show());
         show();
     }
 
@@ -94,51 +97,54 @@ final class RouterCard extends Column {
         Optional<DhcpAdvice> advice = model.plan().flatMap(DhcpAdvice::of);
         area.setVisible(advice.isPresent());
         leases.setVisible(advice.isPresent());
-        Occupancy seen = model.look().seen().getValue();
+        NetworkScanResult occupancy = model.scan().occupancy().getValue();
         advice.ifPresent(found -> {
             String text = model.claimsProperty()
                     .get()
-                    .map(claims -> recipe.of(router.getValue(), found.enter(), claims, seen))
+                    .map(claims -> instructions.format(router.getValue(), found.recommended(), claims, occupancy))
                     .orElse("");
-            area.show(
+            area.setContent(
                     text,
-                    text.lines().mapToInt(line -> 1 + line.length() / WIDE).sum());
-            judge(seen, found.enter());
+                    text.lines()
+                            .mapToInt(line -> 1 + line.length() / LINE_WIDTH)
+                            .sum());
+            showLeaseHints(occupancy, found.recommended());
         });
-        tick();
+        updateCheckStatus();
     }
 
-    /** Says anew who was asked when, and what cannot be known. */
-    void tick() {
+    /** Updates the text that says which hosts were queried and when, and what cannot be determined. */
+    void updateCheckStatus() {
         Map<String, List<String>> byAge = new LinkedHashMap<>();
-        model.look()
-                .seen()
+        model.scan()
+                .occupancy()
                 .getValue()
-                .told()
-                .forEach(
-                        (who, at) -> byAge.computeIfAbsent(Age.of(at, clock.instant(), texts), age -> new ArrayList<>())
-                                .add(called(who)));
-        List<String> said = new ArrayList<>();
-        byAge.forEach((age, who) ->
-                said.add(texts.get("router.asked", Map.of("age", age, "who", String.join(", ", who)))));
-        List<String> silent = model.router().silent().stream().map(this::called).toList();
-        if (!said.isEmpty() && !silent.isEmpty()) {
-            said.add(texts.get("router.silent", Map.of("who", String.join(", ", silent))));
+                .leaseCheckedAt()
+                .forEach((hosts, at) -> byAge.computeIfAbsent(
+                                RelativeTime.format(at, clock.instant(), texts), age -> new ArrayList<>())
+                        .add(hostName(hosts)));
+        List<String> sentences = new ArrayList<>();
+        byAge.forEach((age, hosts) ->
+                sentences.add(texts.get("router.asked", Map.of("age", age, "who", String.join(", ", hosts)))));
+        List<String> unreported =
+                model.router().unreportedHosts().stream().map(this::hostName).toList();
+        if (!sentences.isEmpty() && !unreported.isEmpty()) {
+            sentences.add(texts.get("router.silent", Map.of("who", String.join(", ", unreported))));
         }
-        said.add(texts.get("router.limits"));
-        asked.setText(String.join(" ", said));
+        sentences.add(texts.get("router.limits"));
+        checkStatus.setText(String.join(" ", sentences));
     }
 
-    private String called(String who) {
-        return who.equals(Occupancy.DESKTOP) ? texts.get("owner.desktop") : who;
+    private String hostName(String host) {
+        return host.equals(NetworkScanResult.WORKSTATION) ? texts.get("owner.desktop") : host;
     }
 
-    /** A node that has its address from the router tells what range that really has. */
-    private void judge(Occupancy seen, AddressRange range) {
-        SortedMap<String, Lease> outside = seen.leasesOutside(range);
-        SortedMap<String, Lease> inside = new TreeMap<>(seen.leases());
+    /** Shows hints derived from the leases, which reveal the router's actual DHCP range. */
+    private void showLeaseHints(NetworkScanResult occupancy, AddressRange range) {
+        SortedMap<String, DhcpLease> outside = occupancy.leasesOutside(range);
+        SortedMap<String, DhcpLease> inside = new TreeMap<>(occupancy.leases());
         inside.keySet().removeAll(outside.keySet());
-        String desktop = Optional.ofNullable(inside.remove(Occupancy.DESKTOP))
+        String workstation = Optional.ofNullable(inside.remove(NetworkScanResult.WORKSTATION))
                 .map(lease -> lease.address().toString())
                 .orElse("");
         Map<String, String> values = Map.of(
@@ -147,27 +153,29 @@ final class RouterCard extends Column {
                 "last",
                 range.last().toString(),
                 "outside",
-                named(outside),
+                describeLeases(outside),
                 "inside",
-                named(inside),
+                describeLeases(inside),
                 "desktop",
-                desktop,
+                workstation,
                 "servers",
-                LeaseClue.servers(seen).stream().map(Ipv4::toString).collect(Collectors.joining(", ")));
+                DhcpLeaseHint.dhcpServers(occupancy).stream()
+                        .map(Ipv4::toString)
+                        .collect(Collectors.joining(", ")));
         Optional<Ipv4> gateway = model.claimsProperty()
                 .get()
-                .flatMap(claims -> claims.of(Owner.GATEWAY))
+                .flatMap(claims -> claims.of(AddressOwner.GATEWAY))
                 .map(AddressRange::first);
         leases.getChildren()
-                .setAll(LeaseClue.of(seen, range, gateway).stream()
-                        .map(clue -> new Fact(
-                                clue.icon(), clue.style(), texts.get("router.leases." + clue.id(), values), "h-small"))
+                .setAll(DhcpLeaseHint.of(occupancy, range, gateway).stream()
+                        .map(hint -> new IconText(
+                                hint.icon(), hint.style(), texts.get("router.leases." + hint.id(), values), "h-small"))
                         .toList());
     }
 
-    private String named(SortedMap<String, Lease> leases) {
+    private String describeLeases(SortedMap<String, DhcpLease> leases) {
         return leases.entrySet().stream()
-                .map(lease -> called(lease.getKey()) + " " + lease.getValue().address())
+                .map(lease -> hostName(lease.getKey()) + " " + lease.getValue().address())
                 .collect(Collectors.joining(", "));
     }
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The page that plans addresses: fields, map, conflicts, the router's recipe. Its view-model is tested without a
+ * The Network page: address fields, subnet map, conflicts and router instructions. The view model is tested without a
  * toolkit.
  */
 @NullMarked

@@ -2,21 +2,29 @@
 package dev.hearth.ui.page.nodes;
 
 import atlantafx.base.theme.Styles;
-import dev.hearth.domain.problem.Field;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Escape;
-import dev.hearth.ui.component.Overlay;
-import dev.hearth.ui.component.PageScroll;
-import dev.hearth.ui.component.UndoButtons;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.control.EscapeKey;
+import dev.hearth.ui.control.PageScrollPanes;
+import dev.hearth.ui.control.UndoButtons;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.trust.HostKeyDialog;
-import dev.hearth.ui.wizard.Desktop;
-import dev.hearth.ui.wizard.Page;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.hostkey.HostKeyDialog;
+import dev.hearth.ui.page.nodes.editor.FaultToleranceLine;
+import dev.hearth.ui.page.nodes.editor.HostPickerDialog;
+import dev.hearth.ui.page.nodes.editor.NodeEditor;
+import dev.hearth.ui.page.nodes.editor.NodeTable;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.page.nodes.editor.PreflightCard;
+import dev.hearth.ui.page.nodes.editor.SshDefaultsCard;
+import dev.hearth.ui.page.nodes.preflight.FindingFieldMapper;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.time.InstantSource;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -25,97 +33,99 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The nodes as a table with an editor beside it, and what the preflight found under it. */
-public final class NodesPage implements Page {
-    /** Of the table, in pixels; and for how many nodes it has room. */
-    private static final double HEAD = 36;
+/** The Nodes page: a table of the nodes, the editor beside it and the preflight findings below it. */
+public final class NodesPage implements WizardPage {
+    /** Table dimensions in pixels, and the range of rows for which space is reserved. */
+    private static final double HEADER_HEIGHT = 36;
 
-    private static final double ROW = 28;
-    private static final int FEWEST = 3;
-    private static final int MOST = 7;
+    private static final double ROW_HEIGHT = 28;
+    private static final int MIN_ROWS = 3;
+    private static final int MAX_ROWS = 7;
 
     private final NodesViewModel model;
     private final NodeEditor editor;
-    private final AccessCard access;
+    private final SshDefaultsCard sshDefaults;
     private final PreflightCard preflight;
-    private final Overlay view;
+    private final DialogOverlay view;
 
-    public NodesPage(NodesViewModel model, DraftModel draft, Texts texts, InstantSource clock, Desktop desktop) {
+    public NodesPage(
+            NodesViewModel model, DraftModel draft, Texts texts, InstantSource clock, DesktopIntegration desktop) {
         this.model = model;
         this.editor = new NodeEditor(model, draft, texts, desktop);
-        this.access = new AccessCard(model, draft, texts, desktop);
+        this.sshDefaults = new SshDefaultsCard(model, draft, texts, desktop);
         this.preflight = new PreflightCard(model, draft, texts, clock);
         NodeTable table = new NodeTable(model, draft, texts);
         table.minHeightProperty()
                 .bind(draft.draftProperty()
-                        .map(some -> HEAD + ROW * Math.clamp(some.nodes().size(), FEWEST, MOST)));
+                        .map(current -> HEADER_HEIGHT
+                                + ROW_HEIGHT * Math.clamp(current.nodes().size(), MIN_ROWS, MAX_ROWS)));
         table.prefHeightProperty().bind(table.minHeightProperty());
         UndoButtons undo = new UndoButtons("nodes", model.history(), texts);
         Button remove = Buttons.of("remove-node", Icon.REMOVE, texts.get("nodes.remove"), model::remove, Styles.FLAT);
-        Buttons.says(remove, texts.get("help.remove-node"));
+        Buttons.withHelp(remove, texts.get("help.remove-node"));
         remove.disableProperty()
-                .bind(draft.draftProperty().map(some -> some.nodes().isEmpty()));
+                .bind(draft.draftProperty().map(current -> current.nodes().isEmpty()));
         undo.setMinWidth(HBox.USE_PREF_SIZE);
         remove.setMinWidth(HBox.USE_PREF_SIZE);
-        QuorumLine quorum = new QuorumLine(draft, texts);
+        FaultToleranceLine quorum = new FaultToleranceLine(draft, texts);
         HBox.setHgrow(quorum, Priority.ALWAYS);
-        HBox under = new HBox(4, quorum, undo, remove);
-        under.setAlignment(Pos.CENTER_LEFT);
-        Card nodes = new Card(Icon.NODES, texts.get("nodes.title"), table, under)
-                .withTools(
-                        Buttons.says(
+        HBox footer = new HBox(4, quorum, undo, remove);
+        footer.setAlignment(Pos.CENTER_LEFT);
+        Card nodes = new Card(Icon.NODES, texts.get("nodes.title"), table, footer)
+                .withHeaderControls(
+                        Buttons.withHelp(
                                 Buttons.of(
                                         "hosts",
                                         Icon.LIST,
                                         texts.get("nodes.hosts"),
-                                        () -> model.hosts().open("")),
+                                        () -> model.hostPicker().open("")),
                                 texts.get("help.hosts")),
                         Buttons.of("add-node", Icon.ADD, texts.get("nodes.add"), model::add));
-        VBox left = new Column(16, nodes, preflight);
-        // A box with one line in it is as high as its line.
+        VBox left = new CachingVBox(16, nodes, preflight);
+        // Without a report, the card is only as tall as its single line.
         model.preflight().stateProperty().subscribe(state -> {
-            boolean there = state.report().isPresent();
-            VBox.setVgrow(preflight, there ? Priority.ALWAYS : Priority.NEVER);
-            preflight.setMinHeight(there ? 240 : VBox.USE_PREF_SIZE);
+            boolean hasReport = state.report().isPresent();
+            VBox.setVgrow(preflight, hasReport ? Priority.ALWAYS : Priority.NEVER);
+            preflight.setMinHeight(hasReport ? 240 : VBox.USE_PREF_SIZE);
         });
         HBox.setHgrow(left, Priority.ALWAYS);
-        // The rest of the page, whatever stands in it; in a narrow window the larger part.
+        // Take the remaining width regardless of the content, and the larger share in a narrow window.
         left.setPrefWidth(440);
         left.setMinWidth(360);
-        VBox right = new Column(16, editor, access);
+        VBox right = new CachingVBox(16, editor, sshDefaults);
         right.setPrefWidth(400);
         right.setMinWidth(360);
-        Overlay page = new Overlay(PageScroll.around(new HBox(16, left, right)));
-        model.hosts().openProperty().addListener((all, was, is) -> {
-            if (is) {
-                page.show(HostsDialog.of(model.hosts(), texts));
+        DialogOverlay page = new DialogOverlay(PageScrollPanes.wrap(new HBox(16, left, right)));
+        model.hostPicker().openProperty().addListener((observable, oldValue, newValue) -> {
+            if (newValue) {
+                page.show(HostPickerDialog.of(model.hostPicker(), texts));
             } else {
                 page.hide();
             }
         });
-        view = new Overlay(page);
-        HostKeyDialog.in(view, model.keys().questionProperty(), texts);
-        undo.listen(view);
-        Escape.in(view, model::stop);
+        view = new DialogOverlay(page);
+        HostKeyDialog.install(view, model.hostKeyCheck().promptProperty(), texts);
+        undo.installShortcuts(view);
+        EscapeKey.install(view, model::stop);
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 
     @Override
     public Node view() {
-        preflight.tick();
+        preflight.updateAge();
         return view;
     }
 
     @Override
-    public void focus(Field field) {
+    public void focus(FieldPath field) {
         model.selectFor(field);
-        if (field.equals(FindingFields.CHECKS)) {
+        if (field.equals(FindingFieldMapper.CHECKS)) {
             preflight.focusFirst();
-        } else if (!editor.focus(field) && !access.focus(field)) {
+        } else if (!editor.focus(field) && !sshDefaults.focus(field)) {
             editor.focusFirst();
         }
     }

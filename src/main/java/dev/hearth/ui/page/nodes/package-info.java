@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The page that names the nodes: SSH, host keys, secrets, preflight. Its view-models are tested without a toolkit. */
+/**
+ * The Nodes page: SSH access, host keys, secrets and preflight checks. Its parts are in the subpackages, whose view
+ * models are tested without a toolkit.
+ */
 @NullMarked
 package dev.hearth.ui.page.nodes;
 

@@ -2,22 +2,22 @@
 package dev.hearth.ui.page.recovery;
 
 import atlantafx.base.theme.Styles;
-import dev.hearth.domain.problem.Field;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Columns;
-import dev.hearth.ui.component.Fact;
-import dev.hearth.ui.component.KeepTick;
-import dev.hearth.ui.component.PageScroll;
-import dev.hearth.ui.component.PathRow;
-import dev.hearth.ui.component.TextRow;
-import dev.hearth.ui.component.Words;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.control.KeychainCheckBox;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.PageScrollPanes;
+import dev.hearth.ui.control.PathRow;
+import dev.hearth.ui.control.ResponsiveColumns;
+import dev.hearth.ui.control.TextRow;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.wizard.Desktop;
-import dev.hearth.ui.wizard.Page;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.util.List;
 import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Node;
@@ -26,103 +26,109 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** The kit at the left, why it matters at the right. */
-public final class RecoveryPage implements Page {
-    /** Form and reasons side by side, in pixels. */
-    private static final double BOTH = 930;
+/** The Recovery page: the recovery kit settings on the left, and why the kit matters on the right. */
+public final class RecoveryPage implements WizardPage {
+    /** Minimum width in pixels at which the form and the explanation are shown side by side. */
+    private static final double TWO_COLUMN_MIN_WIDTH = 930;
 
     private final RecoveryViewModel model;
     private final List<TextRow> rows;
-    private final SimpleBooleanProperty unfolded = new SimpleBooleanProperty(false);
+    private final SimpleBooleanProperty restoreExpanded = new SimpleBooleanProperty(false);
     private final Node view;
 
-    public RecoveryPage(RecoveryViewModel model, Texts texts, Desktop desktop) {
+    public RecoveryPage(RecoveryViewModel model, Texts texts, DesktopIntegration desktop) {
         this.model = model;
         PathRow file = new PathRow(
                 model.field("recovery.file"),
                 "recovery.file",
                 texts,
-                () -> desktop.save(texts.get("input.recovery.file"), model.usualName()));
+                () -> desktop.chooseSaveFile(texts.get("input.recovery.file"), model.defaultFileName()));
         TextRow passphrase =
                 TextRow.secret(model.field(RecoveryViewModel.PASSPHRASE), RecoveryViewModel.PASSPHRASE, texts);
-        TextRow repeat = TextRow.secret(model.field(RecoveryViewModel.REPEAT), RecoveryViewModel.REPEAT, texts);
-        TextRow kept = new TextRow(model.field("recovery.kept-at"), "recovery.kept-at", texts, "h-name");
+        TextRow repeat =
+                TextRow.secret(model.field(RecoveryViewModel.CONFIRMATION), RecoveryViewModel.CONFIRMATION, texts);
+        TextRow keptAt = new TextRow(model.field("recovery.kept-at"), "recovery.kept-at", texts, "h-name");
         Card kit = new Card(
-                Icon.KIT,
+                Icon.RECOVERY_KIT,
                 texts.get("recovery.title"),
                 file,
-                new KitNote(model, texts),
+                new ExistingKitNote(model, texts),
                 passphrase,
-                new StrengthBar(model.strengthProperty(), texts),
+                new PassphraseStrengthBar(model.strengthProperty(), texts),
                 repeat,
-                new KeepTick("recovery", model.draft(), texts),
-                kept);
+                new KeychainCheckBox("recovery", model.draft(), texts),
+                keptAt);
         kit.setSpacing(9);
         PathRow restore = new PathRow(
                 model.field("recovery.restore"),
                 "recovery.restore",
                 texts,
-                () -> desktop.open(texts.get("input.recovery.restore")));
+                () -> desktop.chooseFile(texts.get("input.recovery.restore")));
         TextRow restorePassphrase = TextRow.secret(
                 model.field(RecoveryViewModel.RESTORE_PASSPHRASE), RecoveryViewModel.RESTORE_PASSPHRASE, texts);
-        rows = List.of(file.row(), passphrase, repeat, kept, restore.row(), restorePassphrase);
-        VBox older = new Column(
-                9, Words.of(texts.get("recovery.restore.what"), "h-muted", "h-small"), restore, restorePassphrase);
-        older.visibleProperty().bind(unfolded);
-        older.managedProperty().bind(unfolded);
-        Button fold = Buttons.of(
+        rows = List.of(file.row(), passphrase, repeat, keptAt, restore.row(), restorePassphrase);
+        VBox restoreForm = new CachingVBox(
+                9,
+                Labels.wrapping(texts.get("recovery.restore.what"), "h-muted", "h-small"),
+                restore,
+                restorePassphrase);
+        restoreForm.visibleProperty().bind(restoreExpanded);
+        restoreForm.managedProperty().bind(restoreExpanded);
+        Button toggle = Buttons.of(
                 "recovery-restore-fold",
-                Icon.UNFOLD,
+                Icon.EXPAND,
                 texts.get("recovery.restore.unfold"),
-                () -> unfolded.set(!unfolded.get()),
+                () -> restoreExpanded.set(!restoreExpanded.get()),
                 Styles.FLAT);
-        unfolded.addListener((all, was, is) -> {
-            fold.setText(texts.get(is ? "recovery.restore.fold" : "recovery.restore.unfold"));
-            fold.setGraphic((is ? Icon.FOLD : Icon.UNFOLD).picture());
+        restoreExpanded.addListener((observable, oldValue, newValue) -> {
+            toggle.setText(texts.get(newValue ? "recovery.restore.fold" : "recovery.restore.unfold"));
+            toggle.setGraphic((newValue ? Icon.COLLAPSE : Icon.EXPAND).create());
         });
         restore.row()
                 .model()
                 .textProperty()
-                .addListener((all, was, is) -> unfolded.set(unfolded.get() || !is.isBlank()));
-        Card advanced = new Card(Icon.RETRY, texts.get("recovery.restore.title"), older).withTools(fold);
+                .addListener((observable, oldValue, newValue) ->
+                        restoreExpanded.set(restoreExpanded.get() || !newValue.isBlank()));
+        Card advanced =
+                new Card(Icon.RETRY, texts.get("recovery.restore.title"), restoreForm).withHeaderControls(toggle);
         advanced.setSpacing(8);
-        Card why = new Card(
+        Card rationale = new Card(
                 Icon.SHIELD,
                 texts.get("recovery.why.title"),
-                new Fact(Icon.INFO, "h-accent", texts.get("recovery.why.lost")),
-                new Fact(Icon.INFO, "h-accent", texts.get("recovery.why.copy")));
-        Card inside = new Card(
+                new IconText(Icon.INFO, "h-accent", texts.get("recovery.why.lost")),
+                new IconText(Icon.INFO, "h-accent", texts.get("recovery.why.copy")));
+        Card contents = new Card(
                 Icon.LIST,
                 texts.get("recovery.inside.title"),
-                new Fact(Icon.OK, "h-done", texts.get("recovery.inside.keys")),
-                new Fact(Icon.OK, "h-done", texts.get("recovery.inside.tokens")),
-                new Fact(Icon.OK, "h-done", texts.get("recovery.inside.plan")),
-                new Fact(Icon.LOCK, "h-muted", texts.get("recovery.inside.locked")));
-        VBox left = new Column(16, kit, advanced);
-        VBox right = new Column(16, why, inside);
+                new IconText(Icon.OK, "h-done", texts.get("recovery.inside.keys")),
+                new IconText(Icon.OK, "h-done", texts.get("recovery.inside.tokens")),
+                new IconText(Icon.OK, "h-done", texts.get("recovery.inside.plan")),
+                new IconText(Icon.LOCK, "h-muted", texts.get("recovery.inside.locked")));
+        VBox left = new CachingVBox(16, kit, advanced);
+        VBox right = new CachingVBox(16, rationale, contents);
         left.setPrefWidth(560);
         left.setMinWidth(480);
         right.setPrefWidth(440);
         right.setMinWidth(360);
         HBox.setHgrow(right, Priority.ALWAYS);
-        view = PageScroll.around(new Columns(left, right, BOTH));
+        view = PageScrollPanes.wrap(new ResponsiveColumns(left, right, TWO_COLUMN_MIN_WIDTH));
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 
     @Override
     public Node view() {
-        unfolded.set(unfolded.get() || model.restores());
+        restoreExpanded.set(restoreExpanded.get() || model.hasRestoreKit());
         return view;
     }
 
     @Override
-    public void focus(Field field) {
+    public void focus(FieldPath field) {
         if (field.path().startsWith("recovery.restore")) {
-            unfolded.set(true);
+            restoreExpanded.set(true);
         }
         rows.stream()
                 .filter(row -> row.model().field().equals(field))
@@ -130,7 +136,7 @@ public final class RecoveryPage implements Page {
                 .ifPresent(row -> row.input().requestFocus());
     }
 
-    /** On the first thing that is not right without the user. */
+    /** Focuses the passphrase, the first field that has no usable default. */
     @Override
     public void focusFirst() {
         rows.stream()

@@ -3,21 +3,21 @@ package dev.hearth.ui.page.recovery;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Recovery;
-import dev.hearth.domain.cluster.ClusterDrafts;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.platform.RecoverySpec;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.engine.run.Event;
-import dev.hearth.engine.run.RunState;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.SecretField;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,10 +31,10 @@ import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.value.ObservableValue;
 
-/** The recovery kit: a file, a passphrase typed twice, and the user's word on where a copy is. */
-public final class RecoveryViewModel implements PageLogic {
+/** Edits the recovery kit settings: the file, a passphrase with confirmation, and a note on where a copy is kept. */
+public final class RecoveryViewModel implements PageModel {
     static final String PASSPHRASE = "recovery.passphrase";
-    static final String REPEAT = "recovery.repeat";
+    static final String CONFIRMATION = "recovery.repeat";
     static final String KEPT_AT = "recovery.kept-at";
     static final String RESTORE_PASSPHRASE = "recovery.restore-passphrase";
     private final PageContext context;
@@ -43,56 +43,59 @@ public final class RecoveryViewModel implements PageLogic {
     private final SecretField passphrase;
     private final SecretField restorePassphrase;
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Strength> strength = new ReadOnlyObjectWrapper<>(Strength.NONE);
-    private final KitSight there;
-    private final KitSight older;
-    private boolean stands;
+    private final ReadOnlyObjectWrapper<PassphraseStrength> strength =
+            new ReadOnlyObjectWrapper<>(PassphraseStrength.NONE);
+    private final ExistingKitCheck targetKit;
+    private final ExistingKitCheck restoreKit;
+    private boolean clusterExists;
 
     public RecoveryViewModel(PageContext context) {
         this.context = context;
         this.model = context.draft();
-        this.passphrase = new SecretField(model, context.bench().secrets(), SecretRef.recoveryPassphrase(), PASSPHRASE);
-        this.restorePassphrase =
-                new SecretField(model, context.bench().secrets(), SecretRef.restorePassphrase(), RESTORE_PASSPHRASE);
-        this.there = new KitSight(context);
-        this.older = new KitSight(context);
-        field("file", Recovery::file, (r, text) -> new Recovery(text, r.keptAt(), r.restore()));
+        this.passphrase =
+                new SecretField(model, context.workbench().secrets(), SecretRef.recoveryPassphrase(), PASSPHRASE);
+        this.restorePassphrase = new SecretField(
+                model, context.workbench().secrets(), SecretRef.restorePassphrase(), RESTORE_PASSPHRASE);
+        this.targetKit = new ExistingKitCheck(context);
+        this.restoreKit = new ExistingKitCheck(context);
+        addField("file", Recovery::file, (r, text) -> new Recovery(text, r.backupLocation(), r.restore()));
         fields.put(PASSPHRASE, passphrase.field());
-        fields.put(REPEAT, passphrase.repetition(REPEAT));
-        field("kept-at", Recovery::keptAt, (r, text) -> new Recovery(r.file(), text, r.restore()));
-        field("restore", Recovery::restore, (r, text) -> new Recovery(r.file(), r.keptAt(), text));
+        fields.put(CONFIRMATION, passphrase.confirmationField(CONFIRMATION));
+        addField("kept-at", Recovery::backupLocation, (r, text) -> new Recovery(r.file(), text, r.restore()));
+        addField("restore", Recovery::restore, (r, text) -> new Recovery(r.file(), r.backupLocation(), text));
         fields.put(RESTORE_PASSPHRASE, restorePassphrase.field());
-        field("recovery.file").onLeft(this::look);
-        field("recovery.restore").onLeft(this::look);
-        field(KEPT_AT).onLeft(() -> tell(KEPT_AT));
-        there.stateProperty().addListener((all, was, is) -> seen());
-        older.stateProperty().addListener((all, was, is) -> seen());
-        for (String secret : List.of(PASSPHRASE, REPEAT, RESTORE_PASSPHRASE)) {
-            field(secret).textProperty().addListener((all, was, is) -> judge());
-            field(secret).onLeft(() -> {
-                tell(secret);
-                look();
+        field("recovery.file").onFocusLost(this::checkKits);
+        field("recovery.restore").onFocusLost(this::checkKits);
+        field(KEPT_AT).onFocusLost(() -> publishProblems(KEPT_AT));
+        targetKit.stateProperty().addListener((observable, oldValue, newValue) -> onKitStateChanged());
+        restoreKit.stateProperty().addListener((observable, oldValue, newValue) -> onKitStateChanged());
+        for (String secret : List.of(PASSPHRASE, CONFIRMATION, RESTORE_PASSPHRASE)) {
+            field(secret).textProperty().addListener((observable, oldValue, newValue) -> recompute());
+            field(secret).onFocusLost(() -> {
+                publishProblems(secret);
+                checkKits();
             });
         }
-        model.draftProperty().addListener((all, was, is) -> judge());
-        model.checkedProperty().addListener((all, was, is) -> judge());
-        model.keptProperty().addListener((all, was, is) -> judge());
-        model.ranProperty()
-                .addListener((all, was, is) -> is.flatMap(RunState::outcome)
-                        .filter(Event.Outcome.READY::equals)
-                        .ifPresent(any -> stands()));
-        judge();
+        model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
+        model.validationProperty().addListener((observable, oldValue, newValue) -> recompute());
+        model.keychainStateProperty().addListener((observable, oldValue, newValue) -> recompute());
+        model.lastRunProperty()
+                .addListener((observable, oldValue, newValue) -> newValue.flatMap(RunState::outcome)
+                        .filter(RunEvent.Outcome.READY::equals)
+                        .ifPresent(ignored -> markClusterExists()));
+        recompute();
     }
 
-    private void field(String key, Function<Recovery, String> get, BiFunction<Recovery, String, Recovery> set) {
+    private void addField(
+            String key, Function<Recovery, String> getter, BiFunction<Recovery, String, Recovery> setter) {
         fields.put(
                 "recovery." + key,
                 FieldModel.at(
                         model,
                         "recovery." + key,
-                        draft -> get.apply(draft.platform().recovery()),
+                        draft -> getter.apply(draft.platform().recovery()),
                         (draft, text) -> draft.withPlatform(draft.platform()
-                                .withRecovery(set.apply(draft.platform().recovery(), text)))));
+                                .withRecovery(setter.apply(draft.platform().recovery(), text)))));
     }
 
     @Override
@@ -106,66 +109,70 @@ public final class RecoveryViewModel implements PageLogic {
     }
 
     @Override
-    public ObservableValue<Boolean> wanted() {
-        return model.draftProperty().map(draft -> draft.platform().wanted());
+    public ObservableValue<Boolean> applicable() {
+        return model.draftProperty().map(draft -> draft.platform().isEnabled());
     }
 
     @Override
     public ObservableValue<String> summary() {
         return model.draftProperty()
-                .map(draft -> draft.platform().recovery().keptAt().isBlank()
+                .map(draft -> draft.platform().recovery().backupLocation().isBlank()
                         ? ""
-                        : draft.platform().recovery().keptAt().strip());
+                        : draft.platform().recovery().backupLocation().strip());
     }
 
     @Override
-    public void entered() {
-        context.background().execute(Strength::prepare);
-        // Files come and go while another page is shown.
-        there.forget();
-        older.forget();
-        look();
+    public void onEnter() {
+        context.background().execute(PassphraseStrength::warmUp);
+        // The files may have changed while another page was shown.
+        targetKit.reset();
+        restoreKit.reset();
+        checkKits();
     }
 
     @Override
     public void showProblems() {
-        fields.values().forEach(FieldModel::show);
+        fields.values().forEach(FieldModel::markTouched);
     }
 
-    /** Another cluster is opened. */
-    public void forget() {
-        stands = false;
-        there.forget();
-        older.forget();
-        passphrase.forget();
-        restorePassphrase.forget();
-        // dialogs put them there, too
+    /** Discards all input when another cluster is opened. */
+    public void reset() {
+        clusterExists = false;
+        targetKit.reset();
+        restoreKit.reset();
+        passphrase.clear();
+        restorePassphrase.clear();
+        // Dialogs also store these secrets.
         List.of(SecretRef.recoveryPassphrase(), SecretRef.checkPassphrase())
-                .forEach(context.bench().secrets()::forget);
-        List.of(PASSPHRASE, REPEAT, RESTORE_PASSPHRASE, KEPT_AT).forEach(path -> model.tell(path, List.of()));
-        fields.values().forEach(FieldModel::hide);
-        fields.values().forEach(FieldModel::reread);
-        judge();
+                .forEach(context.workbench().secrets()::remove);
+        List.of(PASSPHRASE, CONFIRMATION, RESTORE_PASSPHRASE, KEPT_AT)
+                .forEach(path -> model.reportProblems(path, List.of()));
+        fields.values().forEach(FieldModel::markUntouched);
+        fields.values().forEach(FieldModel::reload);
+        recompute();
     }
 
-    /** The cluster has what it took from an older kit: that may be gone, and its passphrase forgotten. */
-    public void stands() {
-        stands = true;
-        seen();
+    /**
+     * Records that the cluster exists and has what it restored from an older kit. That kit and its passphrase are no
+     * longer required.
+     */
+    public void markClusterExists() {
+        clusterExists = true;
+        onKitStateChanged();
     }
 
-    /** The cluster came by its kit: what opened that is known. */
-    public void opened(String typed) {
-        field(PASSPHRASE).textProperty().set(typed);
-        field(REPEAT).textProperty().set(typed);
+    /** Fills in the passphrase with which the cluster was imported from its kit. */
+    public void onKitImported(String text) {
+        field(PASSPHRASE).textProperty().set(text);
+        field(CONFIRMATION).textProperty().set(text);
     }
 
-    /** By path: {@code recovery.<key>}, the passphrase again as {@code recovery.repeat}. */
+    /** Returns the field at a path: {@code recovery.<key>}. The passphrase confirmation is {@code recovery.repeat}. */
     public FieldModel field(String path) {
         return Objects.requireNonNull(fields.get(path), path);
     }
 
-    public ReadOnlyObjectProperty<Strength> strengthProperty() {
+    public ReadOnlyObjectProperty<PassphraseStrength> strengthProperty() {
         return strength.getReadOnlyProperty();
     }
 
@@ -173,160 +180,167 @@ public final class RecoveryViewModel implements PageLogic {
         return model;
     }
 
-    /** What is at the place of the kit already. */
-    ObservableValue<KitSight.State> sightProperty() {
-        return there.stateProperty();
+    /** The state of the kit that already exists at the target path. */
+    ObservableValue<ExistingKitCheck.State> existingKitProperty() {
+        return targetKit.stateProperty();
     }
 
-    /** Whether the kit that is there is the one that this cluster starts from. */
-    boolean startsFromIt() {
+    /** Returns whether the cluster is restored from the kit at the target path. */
+    boolean restoresFromExistingKit() {
         return recovery().map(RecoverySpec::restore).equals(recovery().map(RecoverySpec::file));
     }
 
-    /** The kit that is there is of an earlier cluster, which this one replaces. */
-    void startFromIt() {
-        there.stateProperty().get().of().ifPresent(kit -> {
+    /** Restores from the existing kit, which belongs to an earlier cluster that this one replaces. */
+    void restoreFromExistingKit() {
+        targetKit.stateProperty().get().request().ifPresent(kit -> {
             field("recovery.restore").textProperty().set(kit.file().toString());
             kit.passphrase()
                     .ifPresent(
                             secret -> field(RESTORE_PASSPHRASE).textProperty().set(secret.revealText()));
-            there.forget();
-            look();
+            targetKit.reset();
+            checkKits();
         });
     }
 
-    /** As far as it can be read alone. */
+    /** Returns the recovery settings if they are valid, ignoring the other platform settings. */
     private Optional<RecoverySpec> recovery() {
         ClusterDraft draft = model.get();
-        return ClusterDrafts.platform(draft.withPlatform(ClusterDraft.Platform.empty()
+        return ClusterDraftValidator.parsePlatform(draft.withPlatform(ClusterDraft.Platform.empty()
                         .withRecovery(draft.platform().recovery())))
                 .map(PlatformSpec::recovery);
     }
 
-    private Optional<KitSight.Asked> kit() {
+    private Optional<ExistingKitCheck.Request> targetRequest() {
         return recovery()
-                .filter(some -> wanted().getValue())
-                .map(some -> new KitSight.Asked(
-                        Path.of(some.file()),
-                        passphrase.typed().or(() -> context.bench().secrets().find(SecretRef.recoveryPassphrase()))));
+                .filter(value -> applicable().getValue())
+                .map(value -> new ExistingKitCheck.Request(
+                        Path.of(value.file()),
+                        passphrase
+                                .typed()
+                                .or(() -> context.workbench().secrets().find(SecretRef.recoveryPassphrase()))));
     }
 
-    private Optional<KitSight.Asked> restored() {
+    private Optional<ExistingKitCheck.Request> restoreRequest() {
         return recovery()
-                .filter(some -> wanted().getValue())
-                .flatMap(some -> Optional.ofNullable(some.restore()))
-                .map(path -> new KitSight.Asked(
-                        Path.of(path), context.bench().secrets().find(SecretRef.restorePassphrase())));
+                .filter(value -> applicable().getValue())
+                .flatMap(value -> Optional.ofNullable(value.restore()))
+                .map(path -> new ExistingKitCheck.Request(
+                        Path.of(path), context.workbench().secrets().find(SecretRef.restorePassphrase())));
     }
 
-    private void look() {
-        there.look(kit());
-        older.look(restored());
+    private void checkKits() {
+        targetKit.check(targetRequest());
+        restoreKit.check(restoreRequest());
     }
 
-    private void seen() {
-        judge();
-        model.tell("kits", wanted().getValue() ? sights() : List.of());
+    private void onKitStateChanged() {
+        recompute();
+        model.reportProblems("kits", applicable().getValue() ? kitProblems() : List.of());
     }
 
-    /** What the places say, of what is entered now: a run would come to it only after a while. */
-    private List<Problem> sights() {
+    /** Returns the problems found at the kit paths for the current input. A run would detect them only much later. */
+    private List<Problem> kitProblems() {
         List<Problem> found = new ArrayList<>();
-        KitSight.State kit = there.stateProperty().get();
+        ExistingKitCheck.State kit = targetKit.stateProperty().get();
         kit.problem()
-                .filter(some -> kit.of().equals(kit()))
-                .ifPresent(some -> found.add(placed(some, "recovery.file", PASSPHRASE)));
-        KitSight.State old = older.stateProperty().get();
-        if (old.of().isPresent() && old.of().equals(restored())) {
-            old.problem().ifPresent(some -> found.add(placed(some, "recovery.restore", RESTORE_PASSPHRASE)));
-            if (old.phase() == KitSight.Phase.ABSENT && !stands) {
+                .filter(value -> kit.request().equals(targetRequest()))
+                .ifPresent(value -> found.add(attachToField(value, "recovery.file", PASSPHRASE)));
+        ExistingKitCheck.State restoreState = restoreKit.stateProperty().get();
+        if (restoreState.request().isPresent() && restoreState.request().equals(restoreRequest())) {
+            restoreState
+                    .problem()
+                    .ifPresent(value -> found.add(attachToField(value, "recovery.restore", RESTORE_PASSPHRASE)));
+            if (restoreState.phase() == ExistingKitCheck.Phase.ABSENT && !clusterExists) {
                 found.add(Problem.blocking(
                                 ProblemCode.KIT_MISSING,
-                                Map.of("path", old.of().get().file().toString()))
-                        .at(Field.of("recovery.restore")));
+                                Map.of(
+                                        "path",
+                                        restoreState.request().get().file().toString()))
+                        .withField(FieldPath.of("recovery.restore")));
             }
         }
         return found;
     }
 
-    private static Problem placed(Problem problem, String place, String passphrase) {
-        return problem.at(Field.of(problem.code() == ProblemCode.KIT_PASSPHRASE_WRONG ? passphrase : place));
+    private static Problem attachToField(Problem problem, String fileField, String passphraseField) {
+        return problem.withField(
+                FieldPath.of(problem.code() == ProblemCode.KIT_PASSPHRASE_WRONG ? passphraseField : fileField));
     }
 
-    /** What the file is called when nothing is entered. */
-    String usualName() {
+    /** Returns the file name used if none is entered. */
+    String defaultFileName() {
         return "hearth-" + model.get().name().strip() + ".kit.age";
     }
 
-    /** Whether a kit is named that this cluster starts from. */
-    boolean restores() {
+    /** Returns whether a kit to restore from is entered. */
+    boolean hasRestoreKit() {
         return !model.get().platform().recovery().restore().isBlank();
     }
 
-    private boolean given(SecretRef ref) {
-        return context.bench().secrets().find(ref).isPresent();
+    private boolean hasSecret(SecretRef ref) {
+        return context.workbench().secrets().find(ref).isPresent();
     }
 
     /**
-     * What is wrong with the secrets, of which the draft knows nothing, and what is still open: the command line says
-     * the same.
+     * Returns the problems with the secrets, which are not part of the draft, and with unanswered settings. The CLI
+     * reports the same.
      */
-    private List<Problem> wrong() {
+    private List<Problem> inputProblems() {
         List<Problem> found = new ArrayList<>();
-        String typed = field(PASSPHRASE).textProperty().get();
-        if (typed.isEmpty() && !given(SecretRef.recoveryPassphrase())) {
-            found.add(empty(PASSPHRASE));
-        } else if (!typed.isEmpty() && !strength.get().enough()) {
+        String text = field(PASSPHRASE).textProperty().get();
+        if (text.isEmpty() && !hasSecret(SecretRef.recoveryPassphrase())) {
+            found.add(emptyFieldProblem(PASSPHRASE));
+        } else if (!text.isEmpty() && !strength.get().isSufficient()) {
             found.add(Problem.warning(
                             ProblemCode.PASSPHRASE_WEAK,
                             Map.of("found", "@strength." + strength.get().id()))
-                    .at(Field.of(PASSPHRASE)));
+                    .withField(FieldPath.of(PASSPHRASE)));
         }
-        doubt().ifPresent(found::add);
-        if (restores() && !stands && !given(SecretRef.restorePassphrase())) {
-            found.add(empty(RESTORE_PASSPHRASE));
+        findPassphraseMismatch().ifPresent(found::add);
+        if (hasRestoreKit() && !clusterExists && !hasSecret(SecretRef.restorePassphrase())) {
+            found.add(emptyFieldProblem(RESTORE_PASSPHRASE));
         }
-        recovery().flatMap(RecoverySpec::open).ifPresent(found::add);
+        recovery().flatMap(RecoverySpec::findPendingAction).ifPresent(found::add);
         return found;
     }
 
-    /** Nothing is built while nobody can be sure of the passphrase. */
-    public Optional<Problem> doubt() {
-        return passphrase.differs() && wanted().getValue()
+    /** Returns a blocking problem if the passphrase and its confirmation differ. */
+    public Optional<Problem> findPassphraseMismatch() {
+        return passphrase.hasMismatch() && applicable().getValue()
                 ? Optional.of(Problem.blocking(ProblemCode.PASSPHRASE_DIFFERS, Map.of())
-                        .at(Field.of(REPEAT)))
+                        .withField(FieldPath.of(CONFIRMATION)))
                 : Optional.empty();
     }
 
-    private static Problem empty(String path) {
+    private static Problem emptyFieldProblem(String path) {
         return Problem.blocking(ProblemCode.FIELD_EMPTY, Map.of("field", "@field." + path))
-                .at(Field.of(path));
+                .withField(FieldPath.of(path));
     }
 
-    private void tell(String path) {
-        model.tell(
+    private void publishProblems(String path) {
+        model.reportProblems(
                 path,
-                wanted().getValue()
-                        ? wrong().stream()
-                                .filter(problem -> Field.of(path).equals(problem.field()))
+                applicable().getValue()
+                        ? inputProblems().stream()
+                                .filter(problem -> FieldPath.of(path).equals(problem.field()))
                                 .toList()
                         : List.of());
     }
 
-    private void judge() {
-        strength.set(Strength.of(
+    private void recompute() {
+        strength.set(PassphraseStrength.of(
                 field(PASSPHRASE).textProperty().get(),
                 List.of("hearth", model.get().name())));
         List<Problem> found = new ArrayList<>(model.problems(path -> path.startsWith("recovery.")));
-        if (wanted().getValue()) {
-            found.addAll(wrong());
-            found.addAll(sights());
+        if (applicable().getValue()) {
+            found.addAll(inputProblems());
+            found.addAll(kitProblems());
         }
         problems.set(List.copyOf(found));
-        // A repetition that has become right, or wrong by a change of the first one, says so at once.
-        if (model.toldProperty().get().stream()
-                .anyMatch(problem -> Field.of(REPEAT).equals(problem.field()))) {
-            tell(REPEAT);
+        // Update a displayed mismatch immediately when either field changes.
+        if (model.reportedProblemsProperty().get().stream()
+                .anyMatch(problem -> FieldPath.of(CONFIRMATION).equals(problem.field()))) {
+            publishProblems(CONFIRMATION);
         }
     }
 }

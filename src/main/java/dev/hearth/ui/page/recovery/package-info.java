@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The page of the recovery kit: where it is written, its passphrase, where a copy is kept, and an older kit to start
- * from. Its view-model is tested without a toolkit.
+ * The Recovery page: the recovery kit's path and passphrase, where a copy is kept, and an older kit to restore from.
+ * The view model is tested without a toolkit.
  */
 @NullMarked
 package dev.hearth.ui.page.recovery;

@@ -3,8 +3,8 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.port.UserFile;
-import dev.hearth.ui.wizard.Inquiry;
+import dev.hearth.support.UserFileWriter;
+import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,81 +14,85 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import javafx.beans.value.ObservableValue;
 
-/** The plan as files of the user's own: as a plan file, and as a script that builds the cluster without Hearth. */
+/** Exports the plan as a plan file, or as a script that builds the cluster without Hearth. */
 public final class ExportViewModel {
-    /** As the desktop knows plan files: they open in Hearth (installers' MIME type). */
-    static final String PLAN = ".hearth.yaml";
+    /** The extension that the installers associate with Hearth through a MIME type. */
+    static final String PLAN_EXTENSION = ".hearth.yaml";
 
-    static final String SCRIPT = ".sh";
+    static final String SCRIPT_EXTENSION = ".sh";
     private final PageContext context;
-    private final Inquiry<Path> writing;
-    private final Inquiry<List<String>> reading;
+    private final AsyncValue<Path> export;
+    private final AsyncValue<List<String>> scriptPreview;
 
     public ExportViewModel(PageContext context) {
         this.context = context;
-        this.writing = new Inquiry<>(context.background(), context.ui());
-        this.reading = new Inquiry<>(context.background(), context.ui());
-        context.draft().draftProperty().addListener((all, was, is) -> close());
+        this.export = new AsyncValue<>(context.background(), context.ui());
+        this.scriptPreview = new AsyncValue<>(context.background(), context.ui());
+        context.draft().draftProperty().addListener((observable, oldValue, newValue) -> closeScript());
     }
 
-    /** The file that was written last, or why it was not. */
-    ObservableValue<Inquiry.State<Path>> stateProperty() {
-        return writing.stateProperty();
+    /** The file that was written last, or the failure. */
+    ObservableValue<AsyncValue.State<Path>> stateProperty() {
+        return export.stateProperty();
     }
 
-    /** The lines of the script while it is shown, or why it cannot be. */
-    ObservableValue<Inquiry.State<List<String>>> scriptProperty() {
-        return reading.stateProperty();
+    /** The lines of the script while it is shown, or the failure to generate it. */
+    ObservableValue<AsyncValue.State<List<String>>> scriptProperty() {
+        return scriptPreview.stateProperty();
     }
 
-    /** Shows the script that would be written; nothing happens while a problem blocks. */
-    void show() {
+    /** Shows the script that would be exported. Does nothing while there is a blocking problem. */
+    void showScript() {
         context.draft()
                 .spec()
-                .ifPresent(spec -> reading.ask(
-                        () -> context.bench().operations().script(spec).lines().toList()));
+                .ifPresent(spec -> scriptPreview.load(() -> context.workbench()
+                        .operations()
+                        .exportScript(spec)
+                        .lines()
+                        .toList()));
     }
 
-    void close() {
-        reading.forget();
+    void closeScript() {
+        scriptPreview.reset();
     }
 
-    /** The next line with these words, whatever their case; after the last one comes the first. */
-    static OptionalInt find(List<String> lines, String words, int from) {
-        String wanted = words.strip().toLowerCase(Locale.ROOT);
-        return wanted.isEmpty()
+    /** Finds the next line that contains the text, ignoring case and wrapping around at the end. */
+    static OptionalInt find(List<String> lines, String query, int from) {
+        String needle = query.strip().toLowerCase(Locale.ROOT);
+        return needle.isEmpty()
                 ? OptionalInt.empty()
                 : IntStream.range(0, lines.size())
-                        .map(step -> (from + step) % lines.size())
-                        .filter(line -> lines.get(line).toLowerCase(Locale.ROOT).contains(wanted))
+                        .map(offset -> (from + offset) % lines.size())
+                        .filter(line -> lines.get(line).toLowerCase(Locale.ROOT).contains(needle))
                         .findFirst();
     }
 
-    /** Whether there is a plan that a script can be made of: one in which nothing blocks. */
-    ObservableValue<Boolean> possible() {
-        return context.draft().checkedProperty().map(checked -> checked.spec() != null);
+    /** Whether a script can be generated, which requires a plan without blocking problems. */
+    ObservableValue<Boolean> canExportScriptProperty() {
+        return context.draft().validationProperty().map(checked -> checked.spec() != null);
     }
 
-    /** What a file would be called, with its ending. */
-    String name(String ending) {
+    /** Returns the suggested file name with the given extension. */
+    String fileName(String extension) {
         String name = context.draft().get().name().strip();
-        return (name.isEmpty() ? "cluster" : name) + ending;
+        return (name.isEmpty() ? "cluster" : name) + extension;
     }
 
     void savePlan(Path file) {
         ClusterDraft draft = context.draft().get();
-        writing.ask(() -> {
-            context.bench().planFiles().write(draft, file);
+        export.load(() -> {
+            context.workbench().planFiles().write(draft, file);
             return file;
         });
     }
 
-    /** Nothing happens while a problem blocks. */
+    /** Writes the script. Does nothing while there is a blocking problem. */
     void saveScript(Path file) {
         Optional<ClusterSpec> spec = context.draft().spec();
         if (spec.isPresent()) {
-            writing.ask(() -> {
-                UserFile.program(file, context.bench().operations().script(spec.get()));
+            export.load(() -> {
+                UserFileWriter.writeExecutable(
+                        file, context.workbench().operations().exportScript(spec.get()));
                 return file;
             });
         }

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.review;
 
-import dev.hearth.domain.problem.Field;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Overlay;
-import dev.hearth.ui.component.PageScroll;
-import dev.hearth.ui.wizard.Desktop;
-import dev.hearth.ui.wizard.Page;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.control.PageScrollPanes;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.time.InstantSource;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
@@ -17,39 +17,45 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
-/** The plan at the left, what it rests on at the right; each scrolls by itself. */
-public final class ReviewPage implements Page {
+/**
+ * The Review page: the planned changes on the left and supporting details on the right, each scrolling independently.
+ */
+public final class ReviewPage implements WizardPage {
     private static final double GAP = 16;
     private static final KeyCombination SEARCH = KeyCombination.keyCombination("Shortcut+F");
 
     private final ReviewViewModel model;
-    private final ChangesCard changes;
-    private final Overlay view;
+    private final PlannedChangesCard changes;
+    private final DialogOverlay view;
 
     public ReviewPage(
-            ReviewViewModel model, ExportViewModel exports, Texts texts, InstantSource clock, Desktop desktop) {
+            ReviewViewModel model,
+            ExportViewModel exports,
+            Texts texts,
+            InstantSource clock,
+            DesktopIntegration desktop) {
         this.model = model;
-        changes = new ChangesCard(model, texts, clock);
-        // What the facts leave; in a small window they give way first.
+        changes = new PlannedChangesCard(model, texts, clock);
+        // The change list takes the width that the sidebar leaves. In a small window, the sidebar shrinks first.
         changes.setMinWidth(424);
         changes.setPrefWidth(424);
         HBox.setHgrow(changes, Priority.ALWAYS);
         HBox.setMargin(changes, new Insets(GAP));
-        FactsColumn column = new FactsColumn(model, texts);
+        ReviewSidebar column = new ReviewSidebar(model, texts);
         column.getChildren().add(new ExportCard(exports, texts, desktop));
-        ScrollPane facts = PageScroll.around(column);
+        ScrollPane sidebar = PageScrollPanes.wrap(column);
         column.setPadding(new Insets(GAP, GAP, GAP, 0));
-        facts.setId("review-facts");
-        facts.setAccessibleText(texts.get("review.facts"));
-        facts.setFocusTraversable(true);
-        facts.setPrefWidth(414);
-        facts.setMinWidth(334);
-        view = new Overlay(new HBox(changes, facts));
-        model.onLeft(exports::close);
+        sidebar.setId("review-facts");
+        sidebar.setAccessibleText(texts.get("review.facts"));
+        sidebar.setFocusTraversable(true);
+        sidebar.setPrefWidth(414);
+        sidebar.setMinWidth(334);
+        view = new DialogOverlay(new HBox(changes, sidebar));
+        model.onLeft(exports::closeScript);
         exports.scriptProperty()
-                .subscribe(state -> state.answer()
+                .subscribe(state -> state.value()
                         .ifPresentOrElse(
-                                script -> view.show(ScriptDialog.of(script, texts, exports::close)), view::hide));
+                                script -> view.show(ScriptDialog.of(script, texts, exports::closeScript)), view::hide));
         view.addEventHandler(KeyEvent.KEY_PRESSED, key -> {
             if (SEARCH.match(key)) {
                 changes.focusSearch();
@@ -59,7 +65,7 @@ public final class ReviewPage implements Page {
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 
@@ -69,7 +75,7 @@ public final class ReviewPage implements Page {
     }
 
     @Override
-    public void focus(Field field) {
+    public void focus(FieldPath field) {
         if (field.equals(ReviewViewModel.RESTARTS)) {
             changes.focusRestarts();
         }

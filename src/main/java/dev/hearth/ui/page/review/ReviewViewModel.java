@@ -3,31 +3,31 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.Mend;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.domain.release.Download;
+import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
-import dev.hearth.engine.plan.Change;
-import dev.hearth.engine.run.Begun;
-import dev.hearth.engine.run.Entry;
-import dev.hearth.port.Supplies;
-import dev.hearth.ui.Workbench.Prepared;
-import dev.hearth.ui.changes.ChangeFilter;
-import dev.hearth.ui.changes.ChangeWords;
-import dev.hearth.ui.changes.Continued;
-import dev.hearth.ui.changes.Dry;
-import dev.hearth.ui.changes.Experience;
-import dev.hearth.ui.changes.Forecast;
-import dev.hearth.ui.changes.Looking;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.UnfinishedRuns;
+import dev.hearth.port.DownloadEstimate;
+import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.wizard.Inquiry;
+import dev.hearth.ui.dryrun.ChangeFilter;
+import dev.hearth.ui.dryrun.ChangeLabels;
+import dev.hearth.ui.dryrun.DryRunResult;
+import dev.hearth.ui.dryrun.DryRunTask;
+import dev.hearth.ui.dryrun.DurationEstimate;
+import dev.hearth.ui.dryrun.DurationHistory;
+import dev.hearth.ui.dryrun.ResumedBuild;
+import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -46,67 +46,70 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
 
 /**
- * The plan and what a dry run of it finds: looked for when the page is entered, and again when the draft has changed.
+ * Holds the plan and the result of its dry run. The dry run starts when the page is entered, and again when the draft
+ * has changed.
  */
-public final class ReviewViewModel implements PageLogic, Looking.Watcher {
-    static final Field RESTARTS = Field.of("review.restarts");
+public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
+    static final FieldPath RESTARTS = FieldPath.of("review.restarts");
 
     private final PageContext context;
     private final DraftModel model;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.none());
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyStringWrapper primary = new ReadOnlyStringWrapper("");
+    private final ReadOnlyStringWrapper primaryText = new ReadOnlyStringWrapper("");
     private final ObjectProperty<ChangeFilter> filter = new SimpleObjectProperty<>(ChangeFilter.ALL);
-    /** Machines that may restart, for the plan that was looked at. */
-    private final ObjectProperty<Set<String>> agreed = new SimpleObjectProperty<>(Set.of());
+    /** The nodes that the user has allowed to reboot, for the reviewed plan. */
+    private final ObjectProperty<Set<String>> rebootConsents = new SimpleObjectProperty<>(Set.of());
 
-    private Optional<ClusterSpec> asked = Optional.empty();
-    private final ChangeWords words;
-    private final Inquiry<Supplies> supplies;
-    private final Looking looking;
-    /** What a run of this cluster left that was begun and not finished, by its journal; empty when there is none. */
-    private final Inquiry<Optional<Continued>> begun;
+    private Optional<ClusterSpec> reviewedSpec = Optional.empty();
+    private final ChangeLabels labels;
+    private final AsyncValue<DownloadEstimate> downloads;
+    private final DryRunTask dryRunTask;
+    /** What the journal records about an unfinished run of this cluster. Empty if there is none. */
+    private final AsyncValue<Optional<ResumedBuild>> unfinishedRun;
 
-    private Continued continued = Continued.NOTHING;
-    private boolean goesOn;
+    private ResumedBuild resumeState = ResumedBuild.NONE;
+    private boolean resuming;
     private boolean entered;
-    private Runnable end = () -> {};
-    private Consumer<Problem> lead = problem -> {};
-    private Supplier<Optional<Problem>> checks = Optional::empty;
-    private Supplier<Optional<Problem>> doubt = Optional::empty;
+    private Runnable leaveHandler = () -> {};
+    private Consumer<Problem> problemNavigator = problem -> {};
+    private Supplier<Optional<Problem>> preflightBlocker = Optional::empty;
+    private Supplier<Optional<Problem>> inputBlocker = Optional::empty;
 
     public ReviewViewModel(PageContext context) {
         this.context = context;
         this.model = context.draft();
-        this.words = new ChangeWords(context.texts());
-        this.supplies = new Inquiry<>(context.background(), context.ui());
-        this.looking = new Looking(context.bench(), context.background(), context.ui());
-        this.begun = new Inquiry<>(context.background(), context.ui());
-        begun.stateProperty()
-                .addListener((all, was, is) -> is.answer().ifPresent(answer -> {
-                    goesOn = answer.isPresent();
-                    continued = answer.orElse(Continued.NOTHING).with(continued.last());
-                    judge();
-                }));
-        model.draftProperty().addListener((all, was, is) -> judge());
-        // What was found before a run, or of another cluster, is not what there is now.
-        model.ranProperty().addListener((all, was, is) -> forget());
-        model.onOpened(this::forget);
-        model.keptProperty().addListener((all, was, is) -> {
-            if (entered && is.read() != was.read()) {
-                // What goes on now goes on without these passwords.
-                look();
+        this.labels = new ChangeLabels(context.texts());
+        this.downloads = new AsyncValue<>(context.background(), context.ui());
+        this.dryRunTask = new DryRunTask(context.workbench(), context.background(), context.ui());
+        this.unfinishedRun = new AsyncValue<>(context.background(), context.ui());
+        unfinishedRun
+                .stateProperty()
+                .addListener((observable, oldValue, newValue) -> newValue.value()
+                        .ifPresent(answer -> {
+                            resuming = answer.isPresent();
+                            resumeState = answer.orElse(ResumedBuild.NONE).withDryRun(resumeState.lastDryRun());
+                            recompute();
+                        }));
+        model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
+        // Results from before a run, or from another cluster, are stale.
+        model.lastRunProperty().addListener((observable, oldValue, newValue) -> reset());
+        model.onOpened(this::reset);
+        model.keychainStateProperty().addListener((observable, oldValue, newValue) -> {
+            if (entered && newValue.loadCount() != oldValue.loadCount()) {
+                // A dry run in progress does not have these passwords, so restart it.
+                startDryRun();
             }
         });
-        judge();
+        recompute();
     }
 
-    private void forget() {
-        rest();
-        goesOn = false;
-        continued = Continued.NOTHING;
+    private void reset() {
+        stopBackgroundWork();
+        resuming = false;
+        resumeState = ResumedBuild.NONE;
         filter.set(ChangeFilter.ALL);
-        set(State.none());
+        setState(State.none());
     }
 
     @Override
@@ -121,80 +124,96 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
 
     @Override
     public ObservableValue<String> summary() {
-        return state.map(now -> now.phase() == Phase.LOOKED && !now.blind()
+        return state.map(current -> current.phase() == Phase.FINISHED && !current.isInconclusive()
                 ? context.texts()
                         .get(
                                 "review.summary",
-                                Map.of("count", String.valueOf(now.dry().count())))
+                                Map.of("count", String.valueOf(current.dryRun().count())))
                 : "");
     }
 
     @Override
-    public Object basis(ClusterDraft draft) {
+    public Object upstreamInputs(ClusterDraft draft) {
         return draft;
     }
 
     @Override
     public ObservableValue<String> primaryText() {
-        return primary.getReadOnlyProperty();
+        return primaryText.getReadOnlyProperty();
     }
 
     @Override
-    public void entered() {
+    public void onEnter() {
         entered = true;
-        look();
+        startDryRun();
     }
 
     @Override
-    public void left() {
+    public void onLeave() {
         entered = false;
-        rest();
-        end.run();
+        stopBackgroundWork();
+        leaveHandler.run();
     }
 
-    /** @param told when the user goes to another page: what is asked on this one ends then */
-    void onLeft(Runnable told) {
-        end = told;
+    /**
+     * Sets the leave handler.
+     *
+     * @param handler called when the user navigates away, to close this page's dialogs
+     */
+    void onLeft(Runnable handler) {
+        leaveHandler = handler;
     }
 
-    private void rest() {
-        looking.stop();
-        supplies.forget();
+    private void stopBackgroundWork() {
+        dryRunTask.cancel();
+        downloads.reset();
     }
 
-    /** @param hindrance what the checks of the machines say against a build that begins */
-    public void onChecks(Supplier<Optional<Problem>> hindrance) {
-        checks = hindrance;
+    /**
+     * Sets the preflight gate.
+     *
+     * @param blocker supplies the preflight problem that blocks a new build
+     */
+    public void setPreflightBlocker(Supplier<Optional<Problem>> blocker) {
+        preflightBlocker = blocker;
     }
 
-    /** @param hindrance what is unsure of what was entered, also for a build that goes on */
-    public void onDoubt(Supplier<Optional<Problem>> hindrance) {
-        doubt = hindrance;
+    /**
+     * Sets the input gate.
+     *
+     * @param blocker supplies a problem with unconfirmed input, which also blocks a resumed build
+     */
+    public void setInputBlocker(Supplier<Optional<Problem>> blocker) {
+        inputBlocker = blocker;
     }
 
-    /** @param way leads to the field that a problem is about, on whatever page it is */
-    public void onLead(Consumer<Problem> way) {
-        lead = way;
+    /**
+     * Sets the problem navigator.
+     *
+     * @param navigator navigates to a problem's field, on whichever page it is
+     */
+    public void onNavigateToProblem(Consumer<Problem> navigator) {
+        problemNavigator = navigator;
     }
 
-    void lead(Problem problem) {
-        lead.accept(problem);
+    void navigateTo(Problem problem) {
+        problemNavigator.accept(problem);
     }
 
-    /** Hands the plan that was shown to the run. */
+    /** Hands the displayed plan to the run. */
     @Override
-    public boolean primary() {
+    public boolean onPrimaryAction() {
         if (state.get().prepared().isEmpty() || state.get().phase() == Phase.FAILED) {
-            look();
+            startDryRun();
             return false;
         }
-        Optional<Problem> unchecked = unchecked();
-        if (unchecked.isPresent()) {
-            // Whoever is quicker than the look.
-            lead(unchecked.get());
+        Optional<Problem> preflightProblem = findPreflightBlocker();
+        if (preflightProblem.isPresent()) {
+            // The user pressed the button before the dry run finished.
+            navigateTo(preflightProblem.get());
             return false;
         }
-        left();
+        onLeave();
         model.preparedProperty().set(state.get().prepared());
         return true;
     }
@@ -207,230 +226,265 @@ public final class ReviewViewModel implements PageLogic, Looking.Watcher {
         return model.get();
     }
 
-    /** What will be built; empty while a problem blocks. */
+    /** Returns the spec to build, or empty while there is a blocking problem. */
     Optional<ClusterSpec> spec() {
         return model.spec();
     }
 
-    /** What the servers can bear, for the sentence about it. */
+    /** Returns the quorum, for the fault tolerance summary. */
     public Optional<Quorum> quorum() {
         return model.spec().map(ClusterSpec::quorum);
     }
 
-    /** {@code keep} or {@code overlap}. */
-    public void order(String order) {
-        ClusterDraft.Advanced old = model.get().advanced();
-        model.edit(draft -> draft.withAdvanced(old.withOrder(order)));
-        look();
+    /** Sets the step order, {@code keep} or {@code overlap}, and repeats the dry run. */
+    public void setStepOrder(String order) {
+        ClusterDraft.Advanced advanced = model.get().advanced();
+        model.edit(draft -> draft.withAdvanced(advanced.withOrder(order)));
+        startDryRun();
     }
 
-    /** Makes the plan and looks at every step of it, in the background; an older look is forgotten. */
-    public void look() {
-        rest();
+    /** Generates the plan and probes all its steps in the background. Discards any earlier dry run. */
+    public void startDryRun() {
+        stopBackgroundWork();
         Optional<ClusterSpec> spec = model.spec();
         if (spec.isEmpty()) {
-            set(State.none());
+            setState(State.none());
             return;
         }
-        if (!spec.equals(asked)) {
-            // A yes is to one plan.
-            asked = spec;
-            agreed.set(Set.of());
-            continued = continued.with(Optional.empty());
+        if (!spec.equals(reviewedSpec)) {
+            // Consent applies to one plan only.
+            reviewedSpec = spec;
+            rebootConsents.set(Set.of());
+            resumeState = resumeState.withDryRun(Optional.empty());
         }
-        set(new State(Phase.LOOKING, Optional.empty(), Dry.begin(), Optional.empty(), Optional.empty()));
-        begun.ask(() -> {
-            List<Entry> past = context.bench().past(spec.get().name());
-            return Begun.since(past).map(at -> new Continued(Begun.right(past), Optional.empty()));
+        setState(new State(Phase.RUNNING, Optional.empty(), DryRunResult.empty(), Optional.empty(), Optional.empty()));
+        unfinishedRun.load(() -> {
+            List<JournalEntry> journal = context.workbench().history(spec.get().name());
+            return UnfinishedRuns.findStart(journal)
+                    .map(startedAt -> new ResumedBuild(UnfinishedRuns.completedSteps(journal), Optional.empty()));
         });
-        looking.begin(() -> Experience.in(context.bench(), context.bench().prepare(spec.get())), this);
+        dryRunTask.start(
+                () -> DurationHistory.applyTo(
+                        context.workbench(), context.workbench().prepare(spec.get())),
+                this);
     }
 
     @Override
-    public void planned(Prepared prepared) {
-        set(new State(Phase.LOOKING, Optional.of(prepared), Dry.begin(), Optional.empty(), Optional.empty()));
+    public void onPlanned(PreparedPlan prepared) {
+        setState(new State(
+                Phase.RUNNING, Optional.of(prepared), DryRunResult.empty(), Optional.empty(), Optional.empty()));
     }
 
     @Override
-    public void failed(Problem problem) {
-        set(new State(Phase.FAILED, Optional.empty(), Dry.begin(), Optional.of(problem), Optional.empty()));
+    public void onFailed(Problem problem) {
+        setState(new State(
+                Phase.FAILED, Optional.empty(), DryRunResult.empty(), Optional.of(problem), Optional.empty()));
     }
 
     @Override
-    public void heard(Prepared prepared, List<Entry> entries) {
-        State now = state.get();
-        boolean ended = Looking.ended(entries);
-        Dry dry = now.dry().with(entries, prepared);
-        continued = ended ? continued.with(Optional.of(dry)) : continued;
-        set(new State(
-                ended ? Phase.LOOKED : now.phase(),
+    public void onEntries(PreparedPlan prepared, List<JournalEntry> entries) {
+        State current = state.get();
+        boolean ended = DryRunTask.containsRunEnd(entries);
+        DryRunResult dryRun = current.dryRun().with(entries, prepared);
+        resumeState = ended ? resumeState.withDryRun(Optional.of(dryRun)) : resumeState;
+        setState(new State(
+                ended ? Phase.FINISHED : current.phase(),
                 Optional.of(prepared),
-                dry,
+                dryRun,
                 Optional.empty(),
                 ended ? Optional.of(context.clock().instant()) : Optional.empty()));
         if (ended) {
-            filter.set(filter.get().within(dry.changes()));
-            supplies.ask(() ->
-                    context.bench().operations().supplies(prepared.spec(), prepared.releases(), files(prepared, dry)));
+            filter.set(filter.get().restrictTo(dryRun.changes()));
+            downloads.load(() -> context.workbench()
+                    .operations()
+                    .estimateDownloads(prepared.spec(), prepared.releases(), requiredDownloads(prepared, dryRun)));
         }
     }
 
-    /** Machines that the plan restarts; until all of them were looked at also those that may turn out to need none. */
-    public List<String> restarts() {
-        State now = state.get();
-        return now.phase() != Phase.LOOKING
-                ? now.dry().restarts()
+    /**
+     * Returns the nodes that the plan reboots. Until the dry run has finished, this includes those that may turn out to
+     * need no reboot.
+     */
+    public List<String> nodesToReboot() {
+        State current = state.get();
+        return current.phase() != Phase.RUNNING
+                ? current.dryRun().rebootedNodes()
                 : model.spec().stream()
                         .flatMap(spec -> spec.nodes().stream()
-                                .filter(node -> spec.mends(node).stream().anyMatch(Mend::restarts)))
+                                .filter(node ->
+                                        spec.remediationsFor(node).stream().anyMatch(Remediation::requiresReboot)))
                         .map(NodeSpec::name)
                         .toList();
     }
 
-    ReadOnlyObjectProperty<Set<String>> agreedProperty() {
-        return agreed;
+    ReadOnlyObjectProperty<Set<String>> rebootConsentsProperty() {
+        return rebootConsents;
     }
 
-    void agree(String node, boolean yes) {
-        Set<String> all = new TreeSet<>(agreed.get());
-        if (yes) {
-            all.add(node);
+    void setRebootConsent(String node, boolean consented) {
+        Set<String> consents = new TreeSet<>(rebootConsents.get());
+        if (consented) {
+            consents.add(node);
         } else {
-            all.remove(node);
+            consents.remove(node);
         }
-        agreed.set(Set.copyOf(all));
-        judge();
+        rebootConsents.set(Set.copyOf(consents));
+        recompute();
     }
 
-    /** What the plan brings from outside; asked when the dry run has ended. */
-    public ObservableValue<Inquiry.State<Supplies>> suppliesProperty() {
-        return supplies.stateProperty();
+    /** The files and images that the plan downloads. Queried after the dry run has finished. */
+    public ObservableValue<AsyncValue.State<DownloadEstimate>> downloadsProperty() {
+        return downloads.stateProperty();
     }
 
-    /** How long the run will take; empty until the nodes have been looked at. */
-    public Optional<Forecast> forecast() {
+    /** Returns the estimated duration of the run, or empty until the dry run has finished. */
+    public Optional<DurationEstimate> forecast() {
         return forecast(state.get());
     }
 
-    /** As it is where that is what was found. */
-    Optional<Forecast> forecast(State now) {
-        return now.phase() == Phase.LOOKED && !now.blind()
-                ? now.prepared()
-                        .map(plan -> Forecast.of(
-                                plan, now.dry(), suppliesProperty().getValue().answer()))
+    /** Returns the estimated duration for the given state. */
+    Optional<DurationEstimate> forecast(State current) {
+        return current.phase() == Phase.FINISHED && !current.isInconclusive()
+                ? current.prepared()
+                        .map(plan -> DurationEstimate.of(
+                                plan,
+                                current.dryRun(),
+                                downloadsProperty().getValue().value()))
                 : Optional.empty();
     }
 
-    /** Which changes are shown; all that is counted elsewhere stays that of the whole plan. */
+    /** The filter for the displayed changes. Counts shown elsewhere still refer to the whole plan. */
     public ObjectProperty<ChangeFilter> filterProperty() {
         return filter;
     }
 
-    /** The changes that the filter leaves, by place and component. */
-    public Map<String, Map<String, List<Change>>> shown() {
-        return filter.get().of(state.get().dry().changes(), words);
+    /** Returns the changes that match the filter, by target and component. */
+    public Map<String, Map<String, List<PlannedChange>>> filteredChanges() {
+        return filter.get().apply(state.get().dryRun().changes(), labels);
     }
 
-    /** Files that the plan needs on this desktop, here already or not; of k3s those that the nodes' processors run. */
-    static List<Download> files(Prepared prepared, Dry dry) {
+    /**
+     * Returns the files that the plan needs on this workstation, whether cached or not. It includes k3s binaries only
+     * for the nodes' architectures.
+     */
+    static List<ReleaseFile> requiredDownloads(PreparedPlan prepared, DryRunResult dryRun) {
         Releases releases = prepared.releases();
-        String here = dry.evidence("desktop/download-k3s").orElse("");
-        List<Download> all = new ArrayList<>(List.of(releases.k3s().installer()));
+        String downloadEvidence = dryRun.evidence("desktop/download-k3s").orElse("");
+        List<ReleaseFile> required = new ArrayList<>(List.of(releases.k3s().installer()));
         releases.k3s().binary().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
-                .filter(binary -> dry.downloads().contains(binary.getValue().name())
-                        || here.contains(binary.getKey().id()))
+                .filter(binary -> dryRun.downloads().contains(binary.getValue().name())
+                        || downloadEvidence.contains(binary.getKey().id()))
                 .map(Map.Entry::getValue)
-                .forEach(all::add);
+                .forEach(required::add);
         Optional.ofNullable(prepared.spec().platform())
-                .ifPresent(platform -> all.addAll(releases.manifests(platform.highAvailability())));
-        return List.copyOf(all);
+                .ifPresent(platform -> required.addAll(releases.manifests(platform.highAvailability())));
+        return List.copyOf(required);
     }
 
-    private void set(State now) {
-        state.set(now);
-        judge();
+    private void setState(State current) {
+        state.set(current);
+        recompute();
     }
 
-    private void judge() {
-        List<Problem> found = new ArrayList<>(model.checkedProperty().get().problems());
-        doubt.get().ifPresent(found::add);
+    private void recompute() {
+        List<Problem> found = new ArrayList<>(model.validationProperty().get().problems());
+        inputBlocker.get().ifPresent(found::add);
         state.get().problem().ifPresent(found::add);
-        found.addAll(state.get().dry().problems());
-        if (state.get().phase() == Phase.LOOKED || state.get().phase() == Phase.FAILED) {
-            unchecked().ifPresent(found::add);
+        found.addAll(state.get().dryRun().problems());
+        if (state.get().phase() == Phase.FINISHED || state.get().phase() == Phase.FAILED) {
+            findPreflightBlocker().ifPresent(found::add);
         }
-        // The command line tells it before each run; here it stands above the button.
+        // The CLI prints this warning before each run. Here it appears above the button.
         model.spec()
                 .flatMap(spec -> Optional.ofNullable(spec.platform()))
-                .flatMap(platform -> platform.recovery().open())
+                .flatMap(platform -> platform.recovery().findPendingAction())
                 .ifPresent(found::add);
-        List<String> open =
-                restarts().stream().filter(node -> !agreed.get().contains(node)).toList();
-        if (!open.isEmpty()) {
-            found.add(Problem.blocking(ProblemCode.RESTART_UNCONFIRMED, Map.of("nodes", String.join(", ", open)))
-                    .at(RESTARTS));
+        List<String> unconfirmed = nodesToReboot().stream()
+                .filter(node -> !rebootConsents.get().contains(node))
+                .toList();
+        if (!unconfirmed.isEmpty()) {
+            found.add(Problem.blocking(ProblemCode.RESTART_UNCONFIRMED, Map.of("nodes", String.join(", ", unconfirmed)))
+                    .withField(RESTARTS));
         }
         problems.set(found.stream()
                 .distinct()
                 .sorted(Comparator.comparing(Problem::severity))
                 .toList());
-        primary.set(begun() ? left(state.get()) : build(model.get().nodes().size()));
-    }
-
-    /** What was begun goes on as it is; a machine that is new to it is checked as at first. */
-    private Optional<Problem> unchecked() {
-        return begun() && asked.filter(continued::on).isPresent() ? Optional.empty() : checks.get();
+        primaryText.set(
+                isResuming()
+                        ? resumeButtonText(state.get())
+                        : buildButtonText(model.get().nodes().size()));
     }
 
     /**
-     * Another computer has no journal, but the nodes have what was done there. While they are looked at again, what was
-     * known holds.
+     * Returns the preflight problem, if any. An unfinished build resumes without new checks, unless it includes a
+     * machine that it did not have before.
      */
-    private boolean begun() {
-        goesOn |= state.get().dry().begun();
-        return goesOn;
+    private Optional<Problem> findPreflightBlocker() {
+        return isResuming()
+                        && reviewedSpec.filter(resumeState::usesSameMachines).isPresent()
+                ? Optional.empty()
+                : preflightBlocker.get();
     }
 
-    private String build(int nodes) {
+    /**
+     * Returns whether a build is being resumed. Another workstation has no journal, but the dry run finds its work on
+     * the nodes. The previous answer stays valid during a new dry run.
+     */
+    private boolean isResuming() {
+        resuming |= state.get().dryRun().isInstallStarted();
+        return resuming;
+    }
+
+    private String buildButtonText(int nodes) {
         return context.texts()
                 .get(nodes == 1 ? "review.build.one" : "review.build", Map.of("count", String.valueOf(nodes)));
     }
 
-    private String left(State now) {
-        int left = now.phase() == Phase.LOOKED && now.dry().problems().isEmpty()
-                ? now.dry().count()
-                : 0;
+    private String resumeButtonText(State current) {
+        int remaining =
+                current.phase() == Phase.FINISHED && current.dryRun().problems().isEmpty()
+                        ? current.dryRun().count()
+                        : 0;
         return context.texts()
                 .get(
-                        left == 0 ? "review.continue" : left == 1 ? "review.continue.one" : "review.continue.left",
-                        Map.of("count", String.valueOf(left)));
+                        remaining == 0
+                                ? "review.continue"
+                                : remaining == 1 ? "review.continue.one" : "review.continue.left",
+                        Map.of("count", String.valueOf(remaining)));
     }
 
-    /** How far looking is. */
+    /** The phases of the dry run. */
     public enum Phase {
-        /** The draft is not complete. */
+        /** The draft is incomplete. */
         NONE,
-        LOOKING,
-        LOOKED,
-        /** There is no plan. */
+        RUNNING,
+        FINISHED,
+        /** The plan could not be generated. */
         FAILED
     }
 
     /**
-     * @param prepared the plan, when there is one
-     * @param problem why there is none
-     * @param at when looking ended
+     * The state of the review.
+     *
+     * @param prepared the plan, if there is one
+     * @param problem why there is no plan
+     * @param finishedAt when the dry run finished
      */
     public record State(
-            Phase phase, Optional<Prepared> prepared, Dry dry, Optional<Problem> problem, Optional<Instant> at) {
-        /** Whether a problem kept all that there may be to do from being seen. */
-        boolean blind() {
-            return dry.count() == 0 && !dry.problems().isEmpty();
+            Phase phase,
+            Optional<PreparedPlan> prepared,
+            DryRunResult dryRun,
+            Optional<Problem> problem,
+            Optional<Instant> finishedAt) {
+        /** Returns whether a problem prevented the dry run from finding any changes. */
+        boolean isInconclusive() {
+            return dryRun.count() == 0 && !dryRun.problems().isEmpty();
         }
 
         static State none() {
-            return new State(Phase.NONE, Optional.empty(), Dry.begin(), Optional.empty(), Optional.empty());
+            return new State(Phase.NONE, Optional.empty(), DryRunResult.empty(), Optional.empty(), Optional.empty());
         }
     }
 }

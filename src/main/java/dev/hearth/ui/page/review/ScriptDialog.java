@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.review;
 
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.CopyText;
-import dev.hearth.ui.component.Dialog;
-import dev.hearth.ui.component.Words;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.CopyableTextField;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ModalDialog;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
 import java.util.OptionalInt;
@@ -25,7 +25,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 
 /**
- * The commands behind the plan, to be read: a list of lines, because a text of thousands takes its time to be laid out.
+ * Shows the commands behind the plan. It uses a list view, because a text with thousands of lines is slow to lay out.
  */
 final class ScriptDialog {
     private static final KeyCombination SEARCH = KeyCombination.keyCombination("Shortcut+F");
@@ -57,7 +57,7 @@ final class ScriptDialog {
         search.setAccessibleHelp(texts.get("review.script.search.hint"));
         HBox.setHgrow(search, Priority.ALWAYS);
         search.textProperty()
-                .subscribe(words -> find(Math.max(0, lines.getSelectionModel().getSelectedIndex())));
+                .subscribe(query -> find(Math.max(0, lines.getSelectionModel().getSelectedIndex())));
         search.setOnKeyPressed(key -> {
             if (key.getCode() == KeyCode.ENTER) {
                 find(lines.getSelectionModel().getSelectedIndex() + 1);
@@ -66,30 +66,30 @@ final class ScriptDialog {
         });
     }
 
-    static Dialog of(List<String> script, Texts texts, Runnable close) {
+    static ModalDialog of(List<String> script, Texts texts, Runnable close) {
         return new ScriptDialog(script, texts).dialog(texts, close);
     }
 
-    private Dialog dialog(Texts texts, Runnable close) {
+    private ModalDialog dialog(Texts texts, Runnable close) {
         HBox tools = new HBox(
                 6,
                 search,
-                CopyText.copying(
+                CopyableTextField.copyButton(
                         "script-copy",
                         texts.get("review.script.title"),
                         () -> String.join("\n", lines.getItems()) + "\n",
                         texts));
         tools.setAlignment(Pos.CENTER_LEFT);
-        Button end = Buttons.of("script-close", Icon.CANCELLED, texts.get("review.script.close"), close);
-        HBox buttons = new HBox(Words.gap(), end);
+        Button closeButton = Buttons.of("script-close", Icon.CANCELLED, texts.get("review.script.close"), close);
+        HBox buttons = new HBox(Labels.spacer(), closeButton);
         Card card = new Card(
                 Icon.SCRIPT,
                 texts.get("review.script.title"),
-                Words.of(texts.get("review.script.explain"), "h-muted"),
+                Labels.wrapping(texts.get("review.script.explain"), "h-muted"),
                 tools,
                 lines,
                 buttons);
-        Dialog dialog = new Dialog("script-dialog", card, search, close);
+        ModalDialog dialog = new ModalDialog("script-dialog", card, search, close);
         card.setMaxWidth(WIDTH);
         dialog.addEventHandler(KeyEvent.KEY_PRESSED, key -> {
             if (SEARCH.match(key)) {
@@ -111,7 +111,7 @@ final class ScriptDialog {
         lines.getSelectionModel().clearSelection();
         found.ifPresent(line -> {
             lines.getSelectionModel().select(line);
-            // With what stands before it.
+            // Leave some lines of context above the match.
             lines.scrollTo(Math.max(0, line - 4));
         });
     }

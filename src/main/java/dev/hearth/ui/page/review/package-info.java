@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The page that shows the plan before anything is changed. Its view-model is tested without a toolkit. */
+/** The Review page, which shows the plan before anything is changed. The view model is tested without a toolkit. */
 @NullMarked
 package dev.hearth.ui.page.review;
 

@@ -1,29 +1,29 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
-import dev.hearth.ui.Workbench.Level;
+import dev.hearth.ui.Workbench.LogLevel;
 import dev.hearth.ui.Workbench.LogLine;
 import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
- * Which lines of the log are wanted; an empty part wants all.
+ * Selects log lines. An empty component matches everything.
  *
- * @param place a node's name, or {@code cluster} or {@code desktop}: the first part of a step's id
- * @param component as in {@code StepInfo.component}
- * @param least lines that weigh less are not wanted
- * @param step a step's id
- * @param text somewhere in the line or the step's id, in any case
+ * @param target the first segment of a step ID: a node name, {@code cluster} or {@code desktop}
+ * @param component the component of the step
+ * @param minLevel the minimum level
+ * @param step a step ID
+ * @param text a case-insensitive substring of the line or the step ID
  */
-record LogFilter(String place, String component, Level least, String step, String text) {
+record LogFilter(String target, String component, LogLevel minLevel, String step, String text) {
     Predicate<LogLine> predicate() {
-        String wanted = text.strip().toLowerCase(Locale.ROOT);
-        return line -> (place.isEmpty() || line.step().startsWith(place + "/"))
+        String needle = text.strip().toLowerCase(Locale.ROOT);
+        return line -> (target.isEmpty() || line.step().startsWith(target + "/"))
                 && (component.isEmpty() || line.component().equals(component))
-                && line.level().compareTo(least) >= 0
+                && line.level().compareTo(minLevel) >= 0
                 && (step.isEmpty() || line.step().equals(step))
-                && (wanted.isEmpty()
-                        || line.text().toLowerCase(Locale.ROOT).contains(wanted)
-                        || line.step().contains(wanted));
+                && (needle.isEmpty()
+                        || line.text().toLowerCase(Locale.ROOT).contains(needle)
+                        || line.step().contains(needle));
     }
 }

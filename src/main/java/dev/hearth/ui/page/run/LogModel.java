@@ -14,155 +14,159 @@ import java.util.function.Predicate;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 
-/**
- * The last 100,000 lines, and rows for those of them that the filter lets through. Used on the window's thread alone.
- */
+/** Holds the last 100,000 log lines, and rows for those that match the filter. Used only on the FX thread. */
 final class LogModel {
     static final int CAPACITY = 100_000;
-    /** So many are dropped at once, because dropping one by one would move all the others each time. */
-    private static final int SLACK = CAPACITY / 10;
+    /** Lines are evicted in batches of this size, because evicting one at a time would shift all others each time. */
+    private static final int EVICTION_BATCH = CAPACITY / 10;
 
-    private final List<LogLine> all = new ArrayList<>();
+    private final List<LogLine> allLines = new ArrayList<>();
     private final ObservableList<LogRow> visible = FXCollections.observableArrayList();
-    /** By step, those of the run that goes on. */
-    private final Map<String, LogAction> actions = new HashMap<>();
+    /** The groups of the current run, by step ID. */
+    private final Map<String, StepLogGroup> groups = new HashMap<>();
 
     private Predicate<LogLine> filter = line -> true;
-    private boolean gathers;
+    private boolean grouping;
 
-    /** Never more than the capacity and a tenth. */
+    /** Returns the visible rows. There are never more than the capacity plus a tenth. */
     ObservableList<LogRow> visible() {
         return visible;
     }
 
     List<LogLine> all() {
-        return Collections.unmodifiableList(all);
+        return Collections.unmodifiableList(allLines);
     }
 
     void add(List<LogLine> lines) {
-        all.addAll(lines);
-        if (all.size() > CAPACITY + SLACK) {
-            List<LogLine> old = all.subList(0, all.size() - CAPACITY);
-            int shown = (int) old.stream().filter(filter).count();
+        allLines.addAll(lines);
+        if (allLines.size() > CAPACITY + EVICTION_BATCH) {
+            List<LogLine> old = allLines.subList(0, allLines.size() - CAPACITY);
+            int evictedRows = (int) old.stream().filter(filter).count();
             old.clear();
-            if (gathers) {
-                regather();
+            if (grouping) {
+                regroup();
                 return;
             }
             visible.addAll(lines.stream().filter(filter).map(LogRow::of).toList());
-            visible.remove(0, shown);
+            visible.remove(0, evictedRows);
         } else {
             show(lines);
         }
     }
 
-    /** Without the lines that were dropped; what was unfolded stays so. */
-    private void regather() {
-        List<String> open = actions.entrySet().stream()
-                .filter(entry -> entry.getValue().open())
+    /** Rebuilds the groups after an eviction. Expanded groups stay expanded. */
+    private void regroup() {
+        List<String> expandedSteps = groups.entrySet().stream()
+                .filter(entry -> entry.getValue().isExpanded())
                 .map(Map.Entry::getKey)
                 .toList();
         visible.clear();
-        actions.clear();
-        show(all);
-        open.forEach(step ->
-                Optional.ofNullable(actions.get(step)).map(LogAction::row).ifPresent(this::turn));
+        groups.clear();
+        show(allLines);
+        expandedSteps.forEach(step ->
+                Optional.ofNullable(groups.get(step)).map(StepLogGroup::row).ifPresent(this::toggle));
     }
 
-    /** @param gather whether there is a row for each action, which holds its lines; else one for each line */
-    void filter(LogFilter wanted, boolean gather) {
-        filter = wanted.predicate();
-        gathers = gather;
+    /**
+     * Applies a filter.
+     *
+     * @param grouped whether to show one collapsible row per step instead of one row per line
+     */
+    void setFilter(LogFilter logFilter, boolean grouped) {
+        filter = logFilter.predicate();
+        grouping = grouped;
         visible.clear();
-        actions.clear();
-        show(all);
+        groups.clear();
+        show(allLines);
     }
 
     private void show(List<LogLine> lines) {
-        List<LogLine> wanted = lines.stream().filter(filter).toList();
-        if (gathers) {
-            gather(wanted);
+        List<LogLine> matching = lines.stream().filter(filter).toList();
+        if (grouping) {
+            addGrouped(matching);
         } else {
-            visible.addAll(wanted.stream().map(LogRow::of).toList());
+            visible.addAll(matching.stream().map(LogRow::of).toList());
         }
     }
 
-    private void gather(List<LogLine> lines) {
+    private void addGrouped(List<LogLine> lines) {
         List<LogRow> rows = new ArrayList<>();
-        Set<LogAction> grown = new LinkedHashSet<>();
-        Map<LogAction, Integer> fresh = new HashMap<>();
+        Set<StepLogGroup> updated = new LinkedHashSet<>();
+        Map<StepLogGroup, Integer> newGroups = new HashMap<>();
         for (LogLine line : lines) {
-            LogAction action = line.step().isEmpty() ? null : actions.get(line.step());
+            StepLogGroup group = line.step().isEmpty() ? null : groups.get(line.step());
             if (line.step().isEmpty()) {
-                // A run begins or ends: what a step does next is another action.
-                actions.clear();
+                // A run starts or ends, so a step's next line begins a new group.
+                groups.clear();
                 rows.add(LogRow.of(line));
-            } else if (action == null) {
-                LogAction first = new LogAction(line);
-                actions.put(line.step(), first);
-                fresh.put(first, rows.size());
+            } else if (group == null) {
+                StepLogGroup first = new StepLogGroup(line);
+                groups.put(line.step(), first);
+                newGroups.put(first, rows.size());
                 rows.add(first.row());
             } else {
-                action.add(line);
-                grown.add(action);
+                group.add(line);
+                updated.add(group);
             }
         }
-        fresh.forEach((action, at) -> rows.set(at, action.row()));
-        grown.removeAll(fresh.keySet());
-        grown.forEach(this::renew);
+        newGroups.forEach((group, index) -> rows.set(index, group.row()));
+        updated.removeAll(newGroups.keySet());
+        updated.forEach(this::refreshGroup);
         visible.addAll(rows);
     }
 
-    /** Its row says the newest, and the lines that came are below it where it is unfolded. */
-    private void renew(LogAction action) {
-        int at = find(action);
-        if (at >= 0) {
-            visible.set(at, action.row());
-            if (action.open()) {
-                int below = at + 1 + action.shown();
-                visible.addAll(below, action.fresh());
+    /** Updates the group's row to its latest event, and appends its new lines if it is expanded. */
+    private void refreshGroup(StepLogGroup group) {
+        int index = indexOf(group);
+        if (index >= 0) {
+            visible.set(index, group.row());
+            if (group.isExpanded()) {
+                int below = index + 1 + group.visibleLineCount();
+                visible.addAll(below, group.takeNewRows());
             }
         }
     }
 
-    /** From the end, where what is at work is. */
-    private int find(LogAction action) {
-        for (int at = visible.size() - 1; at >= 0; at--) {
-            if (visible.get(at).action() == action && !visible.get(at).inner()) {
-                return at;
+    /** Searches from the end, where the running steps are. */
+    private int indexOf(StepLogGroup group) {
+        for (int index = visible.size() - 1; index >= 0; index--) {
+            if (visible.get(index).group() == group && !visible.get(index).isNested()) {
+                return index;
             }
         }
         return -1;
     }
 
     /**
-     * The row after its last; empty when it is not unfolded any more. Gathered anew, it is another one of the same
-     * step.
+     * Returns the index after the group's last row, or empty if it is not expanded. After regrouping, the new group of
+     * the same step is used.
      */
-    Optional<Integer> end(LogAction action) {
-        LogAction now = find(action) < 0 ? actions.get(action.row().step()) : action;
-        return Optional.ofNullable(now).filter(LogAction::open).map(some -> find(some) + 1 + some.shown());
+    Optional<Integer> endIndex(StepLogGroup group) {
+        StepLogGroup current = indexOf(group) < 0 ? groups.get(group.row().step()) : group;
+        return Optional.ofNullable(current)
+                .filter(StepLogGroup::isExpanded)
+                .map(found -> indexOf(found) + 1 + found.visibleLineCount());
     }
 
-    /** Unfolds an action, or folds it again; nothing happens to a mere line. */
-    void turn(LogRow row) {
-        LogAction action = row.action();
-        int at = action == null ? -1 : find(action);
-        if (action != null && at >= 0 && visible.get(at).folds()) {
-            int below = action.turn();
-            if (action.open()) {
-                visible.addAll(at + 1, action.fresh());
+    /** Expands or collapses a group. Does nothing for a plain line. */
+    void toggle(LogRow row) {
+        StepLogGroup group = row.group();
+        int index = group == null ? -1 : indexOf(group);
+        if (group != null && index >= 0 && visible.get(index).isCollapsible()) {
+            int below = group.toggle();
+            if (group.isExpanded()) {
+                visible.addAll(index + 1, group.takeNewRows());
             } else {
-                visible.remove(at + 1, at + 1 + below);
+                visible.remove(index + 1, index + 1 + below);
             }
-            // Drawn anew: it shows which way it is.
-            visible.set(at, action.row());
+            // Replace the row, so that its expansion icon is redrawn.
+            visible.set(index, group.row());
         }
     }
 
     void clear() {
-        all.clear();
+        allLines.clear();
         visible.clear();
-        actions.clear();
+        groups.clear();
     }
 }

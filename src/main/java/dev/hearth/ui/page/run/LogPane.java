@@ -2,17 +2,17 @@
 package dev.hearth.ui.page.run;
 
 import dev.hearth.engine.plan.StepId;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.Workbench.Level;
-import dev.hearth.ui.changes.ChangeWords;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Dropdown;
-import dev.hearth.ui.fx.Hint;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.Workbench.LogLevel;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Dropdown;
+import dev.hearth.ui.dryrun.ChangeLabels;
 import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.graph.GraphModel;
-import dev.hearth.ui.graph.Group;
+import dev.hearth.ui.graph.StepGroup;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
@@ -47,17 +47,17 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
-/** The log: filtered, copied, and followed as long as its end is in sight. */
-final class LogPane extends Column {
+/** Shows the log with filters and a copy action, and scrolls automatically while its end is visible. */
+final class LogPane extends CachingVBox {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
     private static final PseudoClass INNER = PseudoClass.getPseudoClass("inner");
     private static final Set<KeyCode> UPWARDS = Set.of(KeyCode.HOME, KeyCode.UP, KeyCode.PAGE_UP);
 
-    /** How much is shown. */
+    /** The level of detail. */
     private enum Detail {
-        /** A row for each, with its lines folded into it. */
+        /** One collapsible row per step. */
         ACTIONS,
         LINES,
         PROBLEMS
@@ -65,20 +65,20 @@ final class LogPane extends Column {
 
     private final RunViewModel model;
     private final ListView<LogRow> list;
-    private final ComboBox<String> place;
+    private final ComboBox<String> target;
     private final ComboBox<String> component;
     private final ComboBox<Detail> level;
     private final CheckBox step = new CheckBox();
     private final TextField search = new TextField();
-    private boolean follows = true;
-    /** What is at work and was unfolded while the end was followed: its own end is followed then. */
-    private Optional<LogAction> watched = Optional.empty();
+    private boolean autoScroll = true;
+    /** A running step that was expanded during auto-scrolling. The view then follows the end of that group. */
+    private Optional<StepLogGroup> watchedGroup = Optional.empty();
 
-    private boolean asked;
+    private boolean scrollPending;
 
     LogPane(RunViewModel model) {
         this.model = model;
-        Texts texts = model.words().texts();
+        Texts texts = model.labels().texts();
         list = new ListView<>(model.log().visible());
         list.setId("run-log");
         list.getStyleClass().add("run-log");
@@ -87,15 +87,16 @@ final class LogPane extends Column {
         list.setAccessibleHelp(texts.get("run.log.hint"));
         list.setFixedCellSize(18);
         list.getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-        list.setCellFactory(view -> new Line());
+        list.setCellFactory(view -> new LogCell());
         list.setPlaceholder(new Label(texts.get("run.log.empty")));
         VBox.setVgrow(list, Priority.ALWAYS);
 
-        ChangeWords places = new ChangeWords(texts);
-        place = box("place", texts, id -> id.isEmpty() ? texts.get("run.log.all") : places.place(id));
-        component =
-                box("component", texts, id -> texts.get(id.isEmpty() ? "run.log.component.all" : "component." + id));
-        level = box(
+        ChangeLabels changeLabels = new ChangeLabels(texts);
+        target =
+                createDropdown("place", texts, id -> id.isEmpty() ? texts.get("run.log.all") : changeLabels.target(id));
+        component = createDropdown(
+                "component", texts, id -> texts.get(id.isEmpty() ? "run.log.component.all" : "component." + id));
+        level = createDropdown(
                 "level", texts, each -> texts.get("run.log.level." + each.name().toLowerCase(Locale.ROOT)));
         level.getItems().setAll(Detail.values());
         level.getSelectionModel().selectFirst();
@@ -103,63 +104,64 @@ final class LogPane extends Column {
         step.setText(texts.get("run.log.step.only"));
         step.setMinWidth(USE_PREF_SIZE);
         step.setAccessibleText(step.getText());
-        Buttons.says(step, texts.get("help.run-log-step"));
+        Buttons.withHelp(step, texts.get("help.run-log-step"));
         search.setId("run-log-search");
         search.setPromptText(texts.get("run.log.search"));
         search.setAccessibleText(texts.get("run.log.search"));
         search.setAccessibleHelp(texts.get("run.log.search.hint"));
         search.setMinWidth(60);
         HBox.setHgrow(search, Priority.ALWAYS);
-        Button copy = new Button("", Icon.COPY.picture());
+        Button copy = new Button("", Icon.COPY.create());
         copy.setId("run-log-copy");
         copy.getStyleClass().addAll("flat", "button-icon");
-        Hint.on(copy, texts.get("run.log.copy"));
+        LazyTooltip.install(copy, texts.get("run.log.copy"));
         copy.setAccessibleText(texts.get("run.log.copy"));
         copy.setOnAction(event -> copy(1));
-        HBox words = new HBox(8, step, search, copy);
-        words.setAlignment(Pos.CENTER_LEFT);
-        VBox filters = new Column(6, new HBox(8, place, component, level), words);
+        HBox searchRow = new HBox(8, step, search, copy);
+        searchRow.setAlignment(Pos.CENTER_LEFT);
+        VBox filters = new CachingVBox(6, new HBox(8, target, component, level), searchRow);
         filters.getStyleClass().add("run-log-filters");
         getChildren().addAll(filters, list);
         getStyleClass().add("run-log-pane");
 
-        place.valueProperty().subscribe(this::filter);
-        component.valueProperty().subscribe(this::filter);
-        level.valueProperty().subscribe(this::filter);
-        step.selectedProperty().subscribe(this::filter);
-        search.textProperty().subscribe(this::filter);
+        target.valueProperty().subscribe(this::applyFilter);
+        component.valueProperty().subscribe(this::applyFilter);
+        level.valueProperty().subscribe(this::applyFilter);
+        step.selectedProperty().subscribe(this::applyFilter);
+        search.textProperty().subscribe(this::applyFilter);
         model.selectedProperty().subscribe(() -> {
             if (step.isSelected()) {
-                filter();
+                applyFilter();
             }
         });
-        model.log().visible().addListener((ListChangeListener<LogRow>) change -> toEnd());
-        list.heightProperty().subscribe(this::toEnd);
-        // Who read in the log of the run before has read it.
-        model.phaseProperty().addListener((all, was, is) -> {
-            if (is.running() && !was.running()) {
-                follows = true;
-                watched = Optional.empty();
-                toEnd();
+        model.log().visible().addListener((ListChangeListener<LogRow>) change -> scheduleScrollToEnd());
+        list.heightProperty().subscribe(this::scheduleScrollToEnd);
+        // A new run resumes auto-scrolling, because the user has finished reading the previous log.
+        model.phaseProperty().addListener((observable, oldValue, newValue) -> {
+            if (newValue.isRunning() && !oldValue.isRunning()) {
+                autoScroll = true;
+                watchedGroup = Optional.empty();
+                scheduleScrollToEnd();
             }
         });
-        // Before the list itself, which keeps what it uses; where it has gone to is known after it.
+        // Use a filter, because the list consumes the scroll events that it handles. Its new position is known only
+        // afterwards.
         list.addEventFilter(ScrollEvent.SCROLL, scroll -> {
             if (scroll.getDeltaY() > 0) {
-                look(true);
+                updateAutoScroll(true);
             } else {
-                UiThread.later(() -> look(false));
+                UiThread.runLater(() -> updateAutoScroll(false));
             }
         });
         list.skinProperty()
                 .subscribe(() -> list.lookupAll(".scroll-bar").forEach(bar -> {
                     if (bar instanceof ScrollBar scroll && scroll.getOrientation() == Orientation.VERTICAL) {
-                        scroll.setOnMouseReleased(release -> look(false));
+                        scroll.setOnMouseReleased(release -> updateAutoScroll(false));
                     }
                 }));
         list.setOnKeyReleased(key -> {
             if (key.getCode().isNavigationKey()) {
-                look(UPWARDS.contains(key.getCode()));
+                updateAutoScroll(UPWARDS.contains(key.getCode()));
             }
         });
         list.setOnKeyPressed(key -> {
@@ -167,27 +169,27 @@ final class LogPane extends Column {
                 copy(0);
             } else if (key.getCode() == KeyCode.ENTER || key.getCode() == KeyCode.SPACE) {
                 key.consume();
-                turn();
+                toggleSelected();
             }
         });
     }
 
     /**
-     * Only what the user does decides whether the end is followed; what arrives does not: until the list has gone to a
-     * new line, it is not the user who is away from the end.
+     * Decides whether to auto-scroll. Only user input counts: while a scroll to a new line is pending, being away from
+     * the end is not the user's choice.
      *
-     * @param up whether the user wants to see older lines
+     * @param up whether the user scrolled towards older lines
      */
-    private void look(boolean up) {
+    private void updateAutoScroll(boolean up) {
         list.layout();
         Optional<ScrollBar> bar = list.lookupAll(".scroll-bar").stream()
                 .filter(ScrollBar.class::isInstance)
                 .map(ScrollBar.class::cast)
                 .filter(each -> each.getOrientation() == Orientation.VERTICAL && each.isVisible())
                 .findFirst();
-        if (up || !asked) {
-            watched = Optional.empty();
-            follows = bar.map(each -> !up
+        if (up || !scrollPending) {
+            watchedGroup = Optional.empty();
+            autoScroll = bar.map(each -> !up
                             && (each.getMax() - each.getValue())
                                             * list.getItems().size()
                                     < 1)
@@ -195,29 +197,35 @@ final class LogPane extends Column {
         }
     }
 
-    /** @param graph whose lanes can be chosen */
+    /**
+     * Fills the filter choices.
+     *
+     * @param graph provides the selectable lanes
+     */
     void show(GraphModel graph) {
-        place.getItems()
+        target.getItems()
                 .setAll(Stream.concat(
                                 Stream.of(""),
                                 graph.lanes().stream()
-                                        .flatMap(lane -> lane.equals(GraphModel.CLUSTER)
+                                        .flatMap(lane -> lane.equals(GraphModel.CLUSTER_LANE)
                                                 ? Stream.of(lane, "desktop")
                                                 : Stream.of(lane)))
                         .toList());
-        place.getSelectionModel().selectFirst();
+        target.getSelectionModel().selectFirst();
         component
                 .getItems()
                 .setAll(Stream.concat(
                                 Stream.of(""),
-                                graph.groups().stream().map(Group::component).distinct())
+                                graph.groups().stream()
+                                        .map(StepGroup::component)
+                                        .distinct())
                         .toList());
         component.getSelectionModel().selectFirst();
     }
 
-    private static <T> ComboBox<T> box(String id, Texts texts, Function<T, String> words) {
+    private static <T> ComboBox<T> createDropdown(String id, Texts texts, Function<T, String> labeler) {
         ComboBox<T> box =
-                new Dropdown<>("run-log-" + id, texts.get("run.log." + id), texts.get("help.run-log-filter"), words);
+                new Dropdown<>("run-log-" + id, texts.get("run.log." + id), texts.get("help.run-log-filter"), labeler);
         box.setMinWidth(60);
         box.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(box, Priority.ALWAYS);
@@ -225,7 +233,7 @@ final class LogPane extends Column {
         return box;
     }
 
-    private void filter() {
+    private void applyFilter() {
         String id = step.isSelected() && model.selectedProperty().get() >= 0
                 ? model.steps()
                         .map(plan ->
@@ -233,102 +241,108 @@ final class LogPane extends Column {
                         .orElse("")
                 : "";
         Detail detail = Objects.requireNonNullElse(level.getValue(), Detail.ACTIONS);
-        // Who searches wants the lines themselves.
+        // A search shows individual lines.
         model.log()
-                .filter(
+                .setFilter(
                         new LogFilter(
-                                Objects.requireNonNullElse(place.getValue(), ""),
+                                Objects.requireNonNullElse(target.getValue(), ""),
                                 Objects.requireNonNullElse(component.getValue(), ""),
-                                detail == Detail.PROBLEMS ? Level.PROBLEM : Level.OUTPUT,
+                                detail == Detail.PROBLEMS ? LogLevel.PROBLEM : LogLevel.OUTPUT,
                                 id,
                                 search.getText()),
                         detail == Detail.ACTIONS && search.getText().isBlank());
-        toEnd();
+        scheduleScrollToEnd();
     }
 
-    /** After the list has taken in what is new: it goes to the end of what it had measured. */
-    private void toEnd() {
-        if (follows && !asked) {
-            asked = true;
-            UiThread.later(() -> {
-                end();
-                UiThread.later(() -> {
-                    asked = false;
-                    end();
+    /** Deferred until the list has processed the new rows, because it scrolls only to the end that it has measured. */
+    private void scheduleScrollToEnd() {
+        if (autoScroll && !scrollPending) {
+            scrollPending = true;
+            UiThread.runLater(() -> {
+                scrollToEnd();
+                UiThread.runLater(() -> {
+                    scrollPending = false;
+                    scrollToEnd();
                 });
             });
         }
     }
 
-    /** A row past the last is the very end; the last row itself may be placed by a height that is out of date. */
-    private void end() {
-        if (follows) {
+    /**
+     * Scrolls to one row past the last, which is the true end. The last row itself may be positioned with a stale
+     * height.
+     */
+    private void scrollToEnd() {
+        if (autoScroll) {
             list.layout();
             int rows = (int) (list.getHeight() / list.getFixedCellSize());
-            list.scrollTo(watched.flatMap(model.log()::end)
+            list.scrollTo(watchedGroup
+                    .flatMap(model.log()::endIndex)
                     .map(end -> Math.max(0, end - rows + 1))
                     .orElse(list.getItems().size()));
         }
     }
 
     /**
-     * Copies the selected lines, or all that are shown.
+     * Copies the selected lines, or all visible ones.
      *
-     * @param few so many selected lines do not count as a choice: a click selects one
+     * @param ignoredSelectionSize a selection of up to this many lines is ignored, because a click selects one
      */
-    private void copy(int few) {
-        List<LogRow> chosen = list.getSelectionModel().getSelectedItems();
+    private void copy(int ignoredSelectionSize) {
+        List<LogRow> selectedRows = list.getSelectionModel().getSelectedItems();
         ClipboardContent content = new ClipboardContent();
-        content.putString((chosen.size() > few ? chosen : list.getItems())
+        content.putString((selectedRows.size() > ignoredSelectionSize ? selectedRows : list.getItems())
                 .stream().map(LogPane::text).collect(Collectors.joining("\n")));
         Clipboard.getSystemClipboard().setContent(content);
     }
 
-    /** What happened to a step names it already. */
+    /** Formats a row. Event lines already contain the step name. */
     private static String text(LogRow row) {
         return TIME.format(row.line().at()) + " "
-                + (row.line().level() != Level.OUTPUT || row.inner() ? "" : row.step() + "  ") + row.text();
+                + (row.line().level() != LogLevel.OUTPUT || row.isNested() ? "" : row.step() + "  ") + row.text();
     }
 
-    /** The selected action, by the keyboard. */
-    private void turn() {
+    /** Expands or collapses the selected group. */
+    private void toggleSelected() {
         LogRow row = list.getSelectionModel().getSelectedItem();
-        int at = list.getSelectionModel().getSelectedIndex();
+        int index = list.getSelectionModel().getSelectedIndex();
         if (row != null) {
-            LogAction action = row.action();
-            boolean unfolds = action != null && !action.open();
-            // What is at work is unfolded to be watched, what is done to be read.
-            watched = Optional.ofNullable(action).filter(some -> unfolds && follows && atWork(row.step()));
-            follows = follows && (watched.isPresent() || !unfolds);
-            model.log().turn(row);
-            list.getSelectionModel().clearAndSelect(at);
-            list.getFocusModel().focus(at);
+            StepLogGroup group = row.group();
+            boolean expanding = group != null && !group.isExpanded();
+            // Expanding a running step follows its output; expanding a finished one stops auto-scrolling, so that it
+            // can be read.
+            watchedGroup = Optional.ofNullable(group)
+                    .filter(candidate -> expanding && autoScroll && isStepRunning(row.step()));
+            autoScroll = autoScroll && (watchedGroup.isPresent() || !expanding);
+            model.log().toggle(row);
+            list.getSelectionModel().clearAndSelect(index);
+            list.getFocusModel().focus(index);
         }
     }
 
-    private boolean atWork(String step) {
+    private boolean isStepRunning(String step) {
         return !step.isEmpty()
                 && model.steps()
                         .flatMap(plan -> plan.ordinal(StepId.of(step)))
-                        .filter(ordinal -> model.status(ordinal).running())
+                        .filter(ordinal -> model.status(ordinal).isRunning())
                         .isPresent();
     }
 
-    private final class Line extends ListCell<LogRow> {
-        private final Label fold = new Label("", Icon.UNFOLD.picture());
+    private final class LogCell extends ListCell<LogRow> {
+        private final Label expander = new Label("", Icon.EXPAND.create());
 
-        Line() {
+        LogCell() {
             setMinWidth(0);
             setPrefWidth(0);
-            Hint.on(this, this::getText);
-            fold.getStyleClass().add("run-log-fold");
-            fold.setOnMouseClicked(click -> {
+            LazyTooltip.install(this, this::getText);
+            expander.getStyleClass().add("run-log-fold");
+            expander.setOnMouseClicked(click -> {
                 getListView().getSelectionModel().clearAndSelect(getIndex());
-                turn();
+                toggleSelected();
             });
             setOnMouseClicked(click -> {
                 if (click.getClickCount() == 2) {
-                    turn();
+                    toggleSelected();
                 }
             });
         }
@@ -339,18 +353,20 @@ final class LogPane extends Column {
             LogRow shown = empty ? null : row;
             String text = shown == null ? "" : text(shown);
             setText(text);
-            boolean folds = shown != null && shown.folds();
-            boolean open = shown != null && shown.open();
-            fold.setGraphic((open ? Icon.FOLD : Icon.UNFOLD).picture());
-            fold.setVisible(folds);
-            setGraphic(shown != null && gathered() ? fold : null);
-            pseudoClassStateChanged(INNER, shown != null && shown.inner());
+            boolean collapsible = shown != null && shown.isCollapsible();
+            boolean expanded = shown != null && shown.isExpanded();
+            expander.setGraphic((expanded ? Icon.COLLAPSE : Icon.EXPAND).create());
+            expander.setVisible(collapsible);
+            setGraphic(shown != null && isGrouped() ? expander : null);
+            pseudoClassStateChanged(INNER, shown != null && shown.isNested());
             setAccessibleText(
-                    folds ? text + ", " + model.words().texts().get(open ? "graph.fold" : "graph.unfold") : text);
+                    collapsible
+                            ? text + ", " + model.labels().texts().get(expanded ? "graph.fold" : "graph.unfold")
+                            : text);
         }
     }
 
-    private boolean gathered() {
+    private boolean isGrouped() {
         return level.getValue() == Detail.ACTIONS && search.getText().isBlank();
     }
 }

@@ -5,12 +5,12 @@ import dev.hearth.ui.Workbench.LogLine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the log shows in one row: a line, or an action with all its lines.
+ * One row of the log: a single line, or a step's group of lines.
  *
- * @param action that this row stands for or is a part of; null where lines are not gathered
- * @param more how many lines the action has when this is its own row; 0 for a mere line
+ * @param group the group that this row represents or belongs to; null if lines are not grouped
+ * @param lineCount the group's line count if this is its header row; 0 for a plain line
  */
-record LogRow(LogLine line, @Nullable LogAction action, int more) {
+record LogRow(LogLine line, @Nullable StepLogGroup group, int lineCount) {
     static LogRow of(LogLine line) {
         return new LogRow(line, null, 0);
     }
@@ -23,18 +23,18 @@ record LogRow(LogLine line, @Nullable LogAction action, int more) {
         return line.text();
     }
 
-    /** Whether it has lines that can be folded and unfolded. */
-    boolean folds() {
-        return more > 1;
+    /** Returns whether the row has lines that can be expanded and collapsed. */
+    boolean isCollapsible() {
+        return lineCount > 1;
     }
 
-    /** Whether its lines are unfolded now. */
-    boolean open() {
-        return folds() && action != null && action.open();
+    /** Returns whether its lines are expanded. */
+    boolean isExpanded() {
+        return isCollapsible() && group != null && group.isExpanded();
     }
 
-    /** Whether it is one of the lines of an action that is unfolded. */
-    boolean inner() {
-        return action != null && more == 0;
+    /** Returns whether the row is a line of an expanded group. */
+    boolean isNested() {
+        return group != null && lineCount == 0;
     }
 }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
-import dev.hearth.engine.run.Event;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Escape;
-import dev.hearth.ui.component.Words;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.EscapeKey;
+import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.steps.StepDetail;
 import java.util.function.BooleanSupplier;
@@ -18,25 +18,28 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
-/** How far the run is, what goes on, and how to stop it. Stopping at once asks first, in place. */
-final class RunHeader extends Column {
+/**
+ * Shows the run's progress and current activity, and the buttons that stop it. Stopping immediately needs an inline
+ * confirmation.
+ */
+final class RunHeader extends CachingVBox {
     private final RunViewModel model;
-    private final HBox ask;
-    private final HBox stop;
-    private final HBox again;
-    private final Label now;
-    /** In the place of what goes on, so that nothing below jumps. */
-    private final Label question = Words.of("", "h-failed", "h-small");
+    private final HBox confirmButtons;
+    private final HBox stopButtons;
+    private final HBox retryControl;
+    private final Label activity;
+    /** Replaces the activity text, so that the content below does not shift. */
+    private final Label question = Labels.wrapping("", "h-failed", "h-small");
 
-    RunHeader(RunViewModel model, Runnable again, TakeOver takeOver, Runnable saveReport) {
+    RunHeader(RunViewModel model, Runnable retryControl, LockTakeover lockTakeover, Runnable saveReport) {
         this.model = model;
         getStyleClass().addAll("h-card", "run-header");
         Label headline = label("run-headline", "h-title");
         headline.textProperty().bind(model.headlineProperty());
-        now = new SteadyLines(model::atWork);
-        now.setId("run-now");
-        now.getStyleClass().addAll("h-muted", "h-small");
-        now.textProperty().bind(model.nowProperty());
+        activity = new StableHeightLabel(model::isRunning);
+        activity.setId("run-now");
+        activity.getStyleClass().addAll("h-muted", "h-small");
+        activity.textProperty().bind(model.activityProperty());
         headline.setMinWidth(0);
         headline.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(headline, Priority.ALWAYS);
@@ -45,23 +48,25 @@ final class RunHeader extends Column {
         elapsed.setMinWidth(Region.USE_PREF_SIZE);
         elapsed.setAccessibleText(text("elapsed"));
 
-        stop = row(
-                helped(button("finish", Icon.FINISH, () -> model.stop(Event.Cancel.FINISH_STEPS))),
-                helped(button("stop", Icon.STOP, () -> asks(true))));
+        stopButtons = row(
+                withHelp(button("finish", Icon.FINISH, () -> model.stop(RunEvent.CancelMode.FINISH_STEPS))),
+                withHelp(button("stop", Icon.STOP, () -> setConfirmingStop(true))));
         question.setId("run-stop-question");
-        Button sure = button("stop-sure", Icon.STOP, () -> model.stop(Event.Cancel.NOW));
-        sure.getStyleClass().add("danger");
-        ask = row(button("keep", Icon.RUN, this::keep), sure);
-        Escape.in(ask, () -> {
-            keep();
+        Button confirmStop = button("stop-sure", Icon.STOP, () -> model.stop(RunEvent.CancelMode.NOW));
+        confirmStop.getStyleClass().add("danger");
+        confirmButtons = row(button("keep", Icon.RUN, this::cancelStop), confirmStop);
+        EscapeKey.install(confirmButtons, () -> {
+            cancelStop();
             return true;
         });
-        Button retry = helped(button("retry", Icon.RETRY, again));
+        Button retry = withHelp(button("retry", Icon.RETRY, retryControl));
         retry.getStyleClass().add("accent");
-        this.again =
-                row(helped(button("report", Icon.SAVE, saveReport)), takeOver.button("run-take-over", again), retry);
+        this.retryControl = row(
+                withHelp(button("report", Icon.SAVE, saveReport)),
+                lockTakeover.createButton("run-take-over", retryControl),
+                retry);
 
-        HBox top = new HBox(headline, elapsed, stop, ask, this.again);
+        HBox top = new HBox(headline, elapsed, stopButtons, confirmButtons, this.retryControl);
         top.setSpacing(16);
         top.setAlignment(Pos.CENTER_LEFT);
         ProgressBar bar = new ProgressBar(0);
@@ -74,20 +79,20 @@ final class RunHeader extends Column {
         notice.textProperty().bind(model.noticeProperty());
         notice.visibleProperty().bind(notice.textProperty().isNotEmpty());
         notice.managedProperty().bind(notice.visibleProperty());
-        getChildren().addAll(top, question, bar, now, notice);
+        getChildren().addAll(top, question, bar, activity, notice);
         model.phaseProperty().subscribe(this::show);
-        model.detailProperty().subscribe(this::offer);
+        model.detailProperty().subscribe(this::updateRetryButtons);
     }
 
     /**
-     * Words that change every second: the lines that they once needed stay until they rest, so that nothing below them
-     * jumps.
+     * A label whose text changes every second. It keeps its greatest height until the text stops changing, so that the
+     * content below does not shift.
      */
-    private static final class SteadyLines extends Label {
+    private static final class StableHeightLabel extends Label {
         private final BooleanSupplier changing;
-        private double most;
+        private double maxHeightSoFar;
 
-        SteadyLines(BooleanSupplier changing) {
+        StableHeightLabel(BooleanSupplier changing) {
             this.changing = changing;
             setWrapText(true);
             setAlignment(Pos.TOP_LEFT);
@@ -97,58 +102,63 @@ final class RunHeader extends Column {
 
         @Override
         public void resize(double width, double height) {
-            most = holds(width) ? Math.max(most, height) : height;
+            maxHeightSoFar = keepsHeight(width) ? Math.max(maxHeightSoFar, height) : height;
             super.resize(width, height);
         }
 
         @Override
         protected double computePrefHeight(double width) {
             double needed = super.computePrefHeight(width);
-            return holds(width) ? Math.max(most, needed) : needed;
+            return keepsHeight(width) ? Math.max(maxHeightSoFar, needed) : needed;
         }
 
-        private boolean holds(double width) {
+        private boolean keepsHeight(double width) {
             return width == getWidth() && changing.getAsBoolean();
         }
     }
 
-    private void show(Phase phase) {
-        for (Phase each : Phase.values()) {
+    private void show(RunPhase phase) {
+        for (RunPhase each : RunPhase.values()) {
             pseudoClassStateChanged(PseudoClass.getPseudoClass(each.id()), each == phase);
         }
-        asks(false);
-        offer();
-        now.requestLayout();
-        stop.getChildren().getFirst().setDisable(phase != Phase.RUNNING);
-        stop.getChildren().getLast().setDisable(phase == Phase.STOPPING);
+        setConfirmingStop(false);
+        updateRetryButtons();
+        activity.requestLayout();
+        stopButtons.getChildren().getFirst().setDisable(phase != RunPhase.RUNNING);
+        stopButtons.getChildren().getLast().setDisable(phase == RunPhase.STOPPING);
     }
 
-    /** What there is to do after a failure stands once: in the failure's own card where that is shown. */
-    private void offer() {
-        boolean card = model.detailProperty().get().flatMap(StepDetail::problem).isPresent();
-        shown(again, model.phaseProperty().getValue().stopped() && !card);
+    /** Shows the retry buttons unless the failure's own card shows them, so that they appear only once. */
+    private void updateRetryButtons() {
+        boolean cardShown =
+                model.detailProperty().get().flatMap(StepDetail::problem).isPresent();
+        setShown(retryControl, model.phaseProperty().getValue().isStopped() && !cardShown);
     }
 
-    private void keep() {
-        asks(false);
-        stop.getChildren().getLast().requestFocus();
+    private void cancelStop() {
+        setConfirmingStop(false);
+        stopButtons.getChildren().getLast().requestFocus();
     }
 
-    private void asks(boolean yes) {
+    private void setConfirmingStop(boolean visible) {
         question.setText(
-                yes ? model.words().texts().get("run.stop." + model.errand().id()) : "");
-        shown(ask, yes);
-        shown(question, yes);
-        shown(now, !yes);
-        shown(stop, !yes && model.atWork());
-        if (yes) {
-            ask.getChildren().getFirst().requestFocus();
+                visible
+                        ? model.labels()
+                                .texts()
+                                .get("run.stop." + model.operation().id())
+                        : "");
+        setShown(confirmButtons, visible);
+        setShown(question, visible);
+        setShown(activity, !visible);
+        setShown(stopButtons, !visible && model.isRunning());
+        if (visible) {
+            confirmButtons.getChildren().getFirst().requestFocus();
         }
     }
 
-    private static void shown(Region region, boolean yes) {
-        region.setVisible(yes);
-        region.setManaged(yes);
+    private static void setShown(Region region, boolean visible) {
+        region.setVisible(visible);
+        region.setManaged(visible);
     }
 
     private Button button(String id, Icon icon, Runnable action) {
@@ -157,12 +167,12 @@ final class RunHeader extends Column {
         return button;
     }
 
-    private Button helped(Button button) {
-        return Buttons.says(button, model.words().texts().get("help." + button.getId()));
+    private Button withHelp(Button button) {
+        return Buttons.withHelp(button, model.labels().texts().get("help." + button.getId()));
     }
 
     private String text(String id) {
-        return model.words().texts().get("run.button." + id);
+        return model.labels().texts().get("run.button." + id);
     }
 
     private static HBox row(Region... parts) {

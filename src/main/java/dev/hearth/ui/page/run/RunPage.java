@@ -2,22 +2,22 @@
 package dev.hearth.ui.page.run;
 
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.ui.Workbench.Prepared;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Overlay;
-import dev.hearth.ui.component.SteadySplit;
-import dev.hearth.ui.fx.Piecemeal;
-import dev.hearth.ui.fx.SteadySign;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.control.ProportionalSplitPane;
+import dev.hearth.ui.fx.DelayedBusyIndicator;
+import dev.hearth.ui.fx.IncrementalWork;
 import dev.hearth.ui.fx.Ticker;
 import dev.hearth.ui.graph.GraphModel;
 import dev.hearth.ui.graph.GraphView;
 import dev.hearth.ui.graph.LaneLayout;
-import dev.hearth.ui.steps.DetailPane;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.steps.StepDetail;
-import dev.hearth.ui.trust.HostKeyDialog;
-import dev.hearth.ui.trust.NewKeys;
-import dev.hearth.ui.wizard.Page;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.steps.StepDetailPane;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
 import java.util.List;
 import javafx.beans.value.ObservableValue;
@@ -31,34 +31,42 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** Above the graph, below it the list, the selected step and the log: four views of one model. */
-public final class RunPage implements Page {
-    /** Where list, step and log end; a failure has more to read. */
-    private static final double[] LOOKING = {0.25, 0.57};
+/**
+ * The Run page: the graph at the top, and the step list, the selected step and the log below it. All four are views of
+ * one model.
+ */
+public final class RunPage implements WizardPage {
+    /** The divider positions between list, step and log. A failure needs more space. */
+    private static final double[] NORMAL_DIVIDERS = {0.25, 0.57};
 
-    private static final double[] READING = {0.25, 0.69};
-    /** Of the height for the graph: all lanes of three nodes in a window of usual size. */
-    private static final double WHOLE = 0.64;
-    /** In a window that is lower, in pixels, the graph makes room for a failure. */
-    private static final double LOW = 640;
+    private static final double[] FAILURE_DIVIDERS = {0.25, 0.69};
+    /** The graph's share of the height, which fits all lanes of three nodes in a typical window. */
+    private static final double GRAPH_SHARE = 0.64;
+    /** In a window shorter than this many pixels, the graph shrinks to make space for a failure. */
+    private static final double SHORT_WINDOW_HEIGHT = 640;
 
     private final RunViewModel model;
-    private final VBox root = new Column();
-    private final Overlay view = new Overlay(root);
-    private final StackPane graphPlace = new StackPane();
-    private final StackPane listPlace = new StackPane();
+    private final VBox root = new CachingVBox();
+    private final DialogOverlay view = new DialogOverlay(root);
+    private final StackPane graphContainer = new StackPane();
+    private final StackPane listContainer = new StackPane();
     private final LogPane log;
-    private final ClosingQuestion closing;
-    private final Ticker seconds;
-    private final Piecemeal making = new Piecemeal();
+    private final CloseDuringRunDialog closeDialog;
+    private final Ticker ticker;
+    private final IncrementalWork incrementalBuild = new IncrementalWork();
     private @Nullable GraphView graph;
     private @Nullable StepList list;
-    /** Whether the user is choosing a step just now; else the run leads. */
-    private boolean picked;
+    /** Whether the current selection change comes from the user rather than from the run. */
+    private boolean userSelecting;
 
-    public RunPage(RunViewModel model, TakeOver takeOver, NewKeys keys, Causes causes, Reporting reporting) {
+    public RunPage(
+            RunViewModel model,
+            LockTakeover lockTakeover,
+            ChangedHostKeyAction newHostKeys,
+            FailureDiagnosisViewModel diagnosis,
+            RunReportViewModel reports) {
         this.model = model;
-        // Buttons for a run that has ended go when it begins anew; the focus does not go to just anything then.
+        // The buttons of a finished run disappear on retry, so move the focus to a defined place.
         Runnable retry = () -> {
             model.retry();
             if (list != null) {
@@ -66,49 +74,52 @@ public final class RunPage implements Page {
             }
             focusFirst();
         };
-        ObservableValue<Causes.Search> search =
-                SteadySign.of(causes.searchProperty(), Causes.Search::looking, Causes.Search.NONE);
-        Runnable report = () -> reporting.review(causes::of);
+        ObservableValue<FailureDiagnosisViewModel.DiagnosisState> diagnosisState = DelayedBusyIndicator.of(
+                diagnosis.diagnosisProperty(),
+                FailureDiagnosisViewModel.DiagnosisState::running,
+                FailureDiagnosisViewModel.DiagnosisState.NONE);
+        Runnable report = () -> reports.openPreview(diagnosis::causesOf);
         log = new LogPane(model);
-        closing = new ClosingQuestion(model);
+        closeDialog = new CloseDuringRunDialog(model);
         root.setId("page-run");
         root.getStyleClass().addAll("h-page", "run-page");
-        Label none = new Label(model.words().texts().get("run.none"));
-        none.getStyleClass().add("h-muted");
-        graphPlace.getChildren().add(none);
-        SteadySplit below = new SteadySplit(
+        Label placeholder = new Label(model.labels().texts().get("run.none"));
+        placeholder.getStyleClass().add("h-muted");
+        graphContainer.getChildren().add(placeholder);
+        ProportionalSplitPane below = new ProportionalSplitPane(
                 Orientation.HORIZONTAL,
-                LOOKING,
-                card(listPlace),
-                card(new DetailPane(
+                NORMAL_DIVIDERS,
+                card(listContainer),
+                card(new StepDetailPane(
                         model.detailProperty(),
-                        model.words(),
-                        () -> List.of(new FailureRemedies(model, causes, search, takeOver, keys, retry, report)))),
+                        model.labels(),
+                        () -> List.of(new FailureActionsPane(
+                                model, diagnosis, diagnosisState, lockTakeover, newHostKeys, retry, report)))),
                 card(log));
-        SteadySplit all = new SteadySplit(Orientation.VERTICAL, new double[] {WHOLE}, card(graphPlace), below);
-        VBox.setVgrow(all, Priority.ALWAYS);
+        ProportionalSplitPane split = new ProportionalSplitPane(
+                Orientation.VERTICAL, new double[] {GRAPH_SHARE}, card(graphContainer), below);
+        VBox.setVgrow(split, Priority.ALWAYS);
         model.detailProperty()
                 .map(detail -> detail.flatMap(StepDetail::problem).isPresent())
                 .subscribe(failed -> {
-                    below.share(failed ? READING : LOOKING);
-                    all.share(failed && root.getHeight() < LOW ? 0.42 : WHOLE);
+                    below.setDefaultPositions(failed ? FAILURE_DIVIDERS : NORMAL_DIVIDERS);
+                    split.setDefaultPositions(failed && root.getHeight() < SHORT_WINDOW_HEIGHT ? 0.42 : GRAPH_SHARE);
                 });
-        root.getChildren().addAll(new RunHeader(model, retry, takeOver, report), all);
-        reporting
-                .reviewProperty()
-                .subscribe(
-                        read -> read.ifPresentOrElse(some -> view.show(ReportDialog.of(some, reporting)), view::hide));
-        HostKeyDialog.in(view, keys.questionProperty(), model.words().texts());
-        seconds = new Ticker(Duration.ofSeconds(1), model::tick);
-        model.planProperty().subscribe(plan -> plan.map(Prepared::plan).ifPresent(this::show));
+        root.getChildren().addAll(new RunHeader(model, retry, lockTakeover, report), split);
+        reports.previewProperty()
+                .subscribe(preview -> preview.ifPresentOrElse(
+                        previewed -> view.show(RunReportDialog.of(previewed, reports)), view::hide));
+        HostKeyDialog.install(view, newHostKeys.promptProperty(), model.labels().texts());
+        ticker = new Ticker(Duration.ofSeconds(1), model::tick);
+        model.planProperty().subscribe(plan -> plan.map(PreparedPlan::plan).ifPresent(this::show));
         model.selectedProperty().subscribe(ordinal -> select(ordinal.intValue()));
-        model.listen((ordinal, status) -> {
+        model.addStepListener((ordinal, status) -> {
             if (graph != null && list != null) {
-                graph.show(ordinal, status, model.cause(ordinal));
-                list.changed(ordinal);
+                graph.updateStep(ordinal, status, model.hindranceTitle(ordinal));
+                list.onStepChanged(ordinal);
             }
         });
-        model.phaseProperty().subscribe(phase -> seconds.turn(phase.running()));
+        model.phaseProperty().subscribe(phase -> ticker.setRunning(phase.isRunning()));
     }
 
     private static Region card(Region content) {
@@ -117,73 +128,74 @@ public final class RunPage implements Page {
         return card;
     }
 
-    /** The picture and the list of a large plan each take a while. */
+    /** Builds the graph and the list in separate events, because each is slow for a large plan. */
     private void show(Plan plan) {
         graph = null;
         list = null;
-        making.begin(() -> {
-            GraphModel groups = GraphModel.of(plan);
-            making.then(() -> {
-                GraphView picture = new GraphView(groups, plan, model.words(), new LaneLayout());
-                making.then(() -> show(plan, groups, picture, new StepList(model, groups, plan, this::pick)));
+        incrementalBuild.restart(() -> {
+            GraphModel graphModel = GraphModel.of(plan);
+            incrementalBuild.enqueue(() -> {
+                GraphView graphView = new GraphView(graphModel, plan, model.labels(), new LaneLayout());
+                incrementalBuild.enqueue(
+                        () -> show(plan, graphModel, graphView, new StepList(model, graphModel, plan, this::pick)));
             });
         });
     }
 
-    private void show(Plan plan, GraphModel groups, GraphView picture, StepList steps) {
-        picture.setOnPick(this::pick);
-        picture.setEvidence(model::evidence);
+    private void show(Plan plan, GraphModel graphModel, GraphView graphView, StepList steps) {
+        graphView.setOnSelected(this::pick);
+        graphView.setEvidence(model::evidence);
         for (int i = 0; i < plan.size(); i++) {
-            picture.show(i, model.status(i), model.cause(i));
+            graphView.updateStep(i, model.status(i), model.hindranceTitle(i));
         }
-        graph = picture;
+        graph = graphView;
         list = steps;
-        graphPlace.getChildren().setAll(picture);
-        listPlace.getChildren().setAll(steps);
-        log.show(groups);
+        graphContainer.getChildren().setAll(graphView);
+        listContainer.getChildren().setAll(steps);
+        log.show(graphModel);
         select(model.selectedProperty().get());
     }
 
     private void pick(int ordinal) {
-        picked = true;
+        userSelecting = true;
         model.select(ordinal);
-        picked = false;
+        userSelecting = false;
     }
 
     private void select(int ordinal) {
         if (graph != null && list != null) {
-            if (picked) {
+            if (userSelecting) {
                 graph.select(ordinal);
                 list.show(ordinal);
             } else {
-                graph.follow(ordinal);
+                graph.autoSelect(ordinal);
                 list.follow(ordinal);
             }
         }
     }
 
-    /** Off for pictures and for whoever wants calm. */
-    public void setMotion(boolean on) {
-        making.finish();
+    /** Enables or disables animations. They are off for screenshots and for users who prefer reduced motion. */
+    public void setMotion(boolean enabled) {
+        incrementalBuild.finishNow();
         if (graph != null) {
-            graph.setMotion(on);
+            graph.setAnimationsEnabled(enabled);
         }
     }
 
     /**
-     * Whether the window may close now. In a run it may not: the user is asked, and {@code close} is called later when
-     * that is the answer.
+     * Returns whether the window may close now. During a run it may not: the user is asked, and {@code close} is called
+     * later if they choose to close.
      */
     public boolean mayClose(@Nullable Window owner, Runnable close) {
-        if (!model.atWork()) {
+        if (!model.isRunning()) {
             return true;
         }
-        closing.ask(owner, close);
+        closeDialog.show(owner, close);
         return false;
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 
@@ -194,7 +206,7 @@ public final class RunPage implements Page {
 
     @Override
     public void focusFirst() {
-        making.afterwards(() -> {
+        incrementalBuild.runWhenDone(() -> {
             if (list != null) {
                 list.requestFocus();
             }

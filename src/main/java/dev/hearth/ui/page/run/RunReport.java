@@ -3,14 +3,14 @@ package dev.hearth.ui.page.run;
 
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.run.RunState;
-import dev.hearth.engine.run.StepState;
-import dev.hearth.engine.run.StepStatus;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.engine.state.StepState;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.i18n.HearthVersion;
 import dev.hearth.port.Preflight;
 import dev.hearth.port.SecretStore;
-import dev.hearth.text.HearthRelease;
 import dev.hearth.ui.Workbench.LogLine;
-import dev.hearth.ui.Workbench.Prepared;
+import dev.hearth.ui.Workbench.PreparedPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -18,23 +18,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A run as a text file for whoever is asked for help: every step with its status and evidence, problems and what seems
- * to be behind them, the end of the log. It holds ids and facts alone; evidence and log come redacted, and
- * {@link #masked} takes out what nobody thought of.
+ * A text report of a run for troubleshooting: every step with its status and evidence, the problems and their likely
+ * causes, and the end of the log. It contains only IDs and facts. Evidence and log arrive redacted, and {@link #masked}
+ * removes any known secret that slipped through.
  *
- * @param name of the file that is proposed
+ * @param name the suggested file name
  */
 record RunReport(String name, String text) {
-    private static final int LINES = 2_000;
+    private static final int MAX_LOG_LINES = 2_000;
 
-    /** What seems to be behind a step that has failed, the most likely first. */
+    /** Looks up the likely causes of a failed step, most likely first. */
     @FunctionalInterface
-    interface Suspected {
-        List<Preflight.Finding> behind(int step);
+    interface CauseLookup {
+        List<Preflight.Finding> causesOf(int step);
     }
 
     static RunReport of(
-            Prepared prepared, RunState state, Set<String> accepted, Suspected causes, List<LogLine> log, Instant now) {
+            PreparedPlan prepared,
+            RunState state,
+            Set<String> accepted,
+            CauseLookup causes,
+            List<LogLine> log,
+            Instant now) {
         Plan plan = state.plan();
         StringBuilder report = new StringBuilder();
         report.append("hearth run report\ncluster: ")
@@ -42,7 +47,7 @@ record RunReport(String name, String text) {
                 .append("\nwritten: ")
                 .append(now)
                 .append("\nversion: ")
-                .append(HearthRelease.version())
+                .append(HearthVersion.current())
                 .append("\nstarted: ")
                 .append(state.startedAt().map(Instant::toString).orElse("-"))
                 .append("\noutcome: ")
@@ -60,16 +65,16 @@ record RunReport(String name, String text) {
                         .append('\n'));
         report.append("\nsteps\n");
         for (int i = 0; i < plan.size(); i++) {
-            report.append(step(
+            report.append(formatStep(
                     plan.info(i).id().value(),
                     state.step(i),
-                    state.status(i) == StepStatus.FAILED ? causes.behind(i) : List.of()));
+                    state.status(i) == StepStatus.FAILED ? causes.causesOf(i) : List.of()));
         }
         report.append("\naccepted findings\n");
         (accepted.isEmpty() ? List.of("-") : accepted)
                 .forEach(finding -> report.append("  ").append(finding).append('\n'));
         report.append("\nlog\n");
-        for (LogLine line : log.subList(Math.max(0, log.size() - LINES), log.size())) {
+        for (LogLine line : log.subList(Math.max(0, log.size() - MAX_LOG_LINES), log.size())) {
             report.append(line.at())
                     .append(' ')
                     .append(line.step())
@@ -81,34 +86,34 @@ record RunReport(String name, String text) {
     }
 
     RunReport masked(SecretStore secrets) {
-        return new RunReport(name, secrets.masked(text));
+        return new RunReport(name, secrets.mask(text));
     }
 
-    private static String step(String id, StepState state, List<Preflight.Finding> causes) {
+    private static String formatStep(String id, StepState state, List<Preflight.Finding> causes) {
         StringBuilder text = new StringBuilder("%-10s %s%n".formatted(state.status(), id));
-        line(text, "evidence", state.evidence());
-        line(text, "why", state.work().why());
-        line(
+        appendLine(text, "evidence", state.evidence());
+        appendLine(text, "why", state.work().reason());
+        appendLine(
                 text,
                 "polled",
-                state.poll().looks() == 0
+                state.poll().probeCount() == 0
                         ? ""
-                        : state.poll().polled() + " -> " + state.poll().answer());
-        state.problem().ifPresent(problem -> problem(text, "problem", problem));
+                        : state.poll().pollTarget() + " -> " + state.poll().status());
+        state.problem().ifPresent(problem -> appendProblem(text, "problem", problem));
         causes.stream()
                 .map(Preflight.Finding::problem)
                 .filter(Objects::nonNull)
-                .forEach(cause -> problem(text, "likely cause", cause));
-        state.skippedBy().ifPresent(by -> line(text, "blocked by", by.value()));
+                .forEach(cause -> appendProblem(text, "likely cause", cause));
+        state.skippedBy().ifPresent(by -> appendLine(text, "blocked by", by.value()));
         return text.toString();
     }
 
-    private static void problem(StringBuilder text, String name, Problem problem) {
-        line(text, name, problem.code().id() + " " + problem.args());
-        line(text, "detail", problem.detail().lines().collect(Collectors.joining("\n             ")));
+    private static void appendProblem(StringBuilder text, String name, Problem problem) {
+        appendLine(text, name, problem.code().id() + " " + problem.args());
+        appendLine(text, "detail", problem.detail().lines().collect(Collectors.joining("\n             ")));
     }
 
-    private static void line(StringBuilder text, String name, String value) {
+    private static void appendLine(StringBuilder text, String name, String value) {
         if (!value.isBlank()) {
             text.append("           ").append(name).append(": ").append(value).append('\n');
         }

@@ -5,21 +5,21 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.run.Event;
-import dev.hearth.engine.run.RunState;
-import dev.hearth.engine.run.StepState;
-import dev.hearth.engine.run.StepStatus;
-import dev.hearth.text.ProblemText;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.Errand;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.engine.state.StepState;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.OperationType;
 import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.Prepared;
+import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.graph.PlanWords;
+import dev.hearth.ui.graph.PlanLabels;
 import dev.hearth.ui.steps.StepDetail;
-import dev.hearth.ui.steps.StepDetails;
+import dev.hearth.ui.steps.StepDetailFactory;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -44,44 +44,44 @@ import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run as the page shows it: a fold over the same entries as the journal's. Graph, list, detail and log are views of
- * it and share its selection. Used on the window's thread alone; the relay brings entries there.
+ * The displayed state of a run, computed from the same entries as the journal. The graph, list, detail and log are
+ * views of it and share its selection. Used only on the FX thread, to which the relay delivers the entries.
  */
-public final class RunViewModel implements PageLogic {
-    private final Workbench bench;
+public final class RunViewModel implements PageModel {
+    private final Workbench workbench;
     private final DraftModel draft;
-    private final PlanWords words;
+    private final PlanLabels labels;
     private final InstantSource clock;
-    private final Relay relay;
+    private final BatchRelay relay;
 
-    private final ObjectProperty<Optional<Prepared>> plan = new SimpleObjectProperty<>(Optional.empty());
-    private final ObjectProperty<Phase> phase = new SimpleObjectProperty<>(Phase.IDLE);
+    private final ObjectProperty<Optional<PreparedPlan>> plan = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<RunPhase> phase = new SimpleObjectProperty<>(RunPhase.IDLE);
     private final DoubleProperty progress = new SimpleDoubleProperty();
     private final StringProperty headline = new SimpleStringProperty("");
     private final StringProperty elapsed = new SimpleStringProperty("0:00");
-    private final StringProperty now = new SimpleStringProperty("");
+    private final StringProperty activity = new SimpleStringProperty("");
     private final StringProperty notice = new SimpleStringProperty("");
     private final IntegerProperty selected = new SimpleIntegerProperty(-1);
-    private boolean follows = true;
+    private boolean autoSelect = true;
     private final ObjectProperty<Optional<StepDetail>> detail = new SimpleObjectProperty<>(Optional.empty());
-    private final StringProperty primary = new SimpleStringProperty(HIDDEN);
+    private final StringProperty primaryText = new SimpleStringProperty(HIDDEN);
     private final SimpleBooleanProperty mayGoBack = new SimpleBooleanProperty(true);
     private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of());
     private final LogModel log = new LogModel();
-    private final List<StepListener> listeners = new ArrayList<>();
-    private final List<Runnable> atEnd = new ArrayList<>();
+    private final List<StepStatusListener> listeners = new ArrayList<>();
+    private final List<Runnable> endCallbacks = new ArrayList<>();
     private @Nullable RunState state;
-    private Workbench.@Nullable Running running;
-    private Optional<Problem> alive = Optional.empty();
+    private Workbench.@Nullable ActiveRun running;
+    private Optional<Problem> liveLockHolder = Optional.empty();
     private int generation;
     private int visits;
-    private BiConsumer<Prepared, Boolean> over = (prepared, ready) -> {};
-    private Consumer<PageId> home = page -> {};
+    private BiConsumer<PreparedPlan, Boolean> endHandler = (prepared, ready) -> {};
+    private Consumer<PageId> navigator = page -> {};
 
-    public RunViewModel(Workbench bench, DraftModel draft, Texts texts, InstantSource clock, Relay relay) {
-        this.bench = bench;
+    public RunViewModel(Workbench workbench, DraftModel draft, Texts texts, InstantSource clock, BatchRelay relay) {
+        this.workbench = workbench;
         this.draft = draft;
-        this.words = new PlanWords(texts);
+        this.labels = new PlanLabels(texts);
         this.clock = clock;
         this.relay = relay;
     }
@@ -91,42 +91,42 @@ public final class RunViewModel implements PageLogic {
         return PageId.RUN;
     }
 
-    /** Why the run has failed. */
+    /** The reasons why the run failed. */
     @Override
     public ObservableValue<List<Problem>> problems() {
         return problems;
     }
 
-    /** Starts what Review prepared, once. */
+    /** Starts the plan prepared by the Review page, once. */
     @Override
-    public void entered() {
+    public void onEnter() {
         draft.preparedProperty()
                 .get()
-                .filter(prepared -> !phase.get().running() && !ran(prepared))
+                .filter(prepared -> !phase.get().isRunning() && !hasRun(prepared))
                 .ifPresent(this::begin);
     }
 
     @Override
-    public void left() {
+    public void onLeave() {
         visits++;
     }
 
     /**
-     * Whether the user has stayed on the page from now on: what takes a while begins nothing behind somebody who has
-     * left.
+     * Returns a check of whether the user has stayed on the page since this call. Slow work uses it to avoid starting a
+     * run after the user has left.
      */
-    BooleanSupplier stay() {
-        int now = visits;
-        return () -> now == visits;
+    BooleanSupplier stillOnPageCheck() {
+        int visitAtStart = visits;
+        return () -> visitAtStart == visits;
     }
 
-    private boolean ran(Prepared prepared) {
-        return phase.get() != Phase.IDLE && Optional.of(prepared).equals(plan.get());
+    private boolean hasRun(PreparedPlan prepared) {
+        return phase.get() != RunPhase.IDLE && Optional.of(prepared).equals(plan.get());
     }
 
     @Override
     public ObservableValue<String> primaryText() {
-        return primary;
+        return primaryText;
     }
 
     @Override
@@ -134,38 +134,41 @@ public final class RunViewModel implements PageLogic {
         return mayGoBack;
     }
 
-    /** After an errand the way does not lead to the next page. */
+    /** Only a build advances to the next page. Other operations navigate elsewhere. */
     @Override
-    public boolean primary() {
-        if (errand() != Errand.BUILD) {
-            home.accept(Errands.leads(errand(), phase.get()));
+    public boolean onPrimaryAction() {
+        if (operation() != OperationType.BUILD) {
+            navigator.accept(RunOperationTexts.nextPage(operation(), phase.get()));
         }
-        return errand() == Errand.BUILD;
+        return operation() == OperationType.BUILD;
     }
 
     /**
-     * @param ended hears of every run that has ended, and whether it ended ready
-     * @param leads to where the user goes after an errand
+     * Sets the handlers.
+     *
+     * @param ended called after every run, with whether it succeeded
+     * @param navigation navigates to the page that follows an operation
      */
-    public void onErrand(BiConsumer<Prepared, Boolean> ended, Consumer<PageId> leads) {
-        over = ended;
-        home = leads;
+    public void setOperationHandlers(BiConsumer<PreparedPlan, Boolean> ended, Consumer<PageId> navigation) {
+        endHandler = ended;
+        navigator = navigation;
     }
 
-    Errand errand() {
-        return plan.get().map(Prepared::errand).orElse(Errand.BUILD);
+    OperationType operation() {
+        return plan.get().map(PreparedPlan::operation).orElse(OperationType.BUILD);
     }
 
     /**
-     * Shows what will perhaps be run, so that its picture is there when it begins; what an earlier run came to stays.
+     * Shows a plan that may be run, so that its graph is ready when it starts. The result of an earlier run is not
+     * replaced.
      */
-    public void foresee(Prepared prepared) {
-        if (phase.get() == Phase.IDLE) {
+    public void preload(PreparedPlan prepared) {
+        if (phase.get() == RunPhase.IDLE) {
             show(prepared);
         }
     }
 
-    private void show(Prepared prepared) {
+    private void show(PreparedPlan prepared) {
         if (!Optional.of(prepared).equals(plan.get())) {
             progress.set(0);
             log.clear();
@@ -175,159 +178,161 @@ public final class RunViewModel implements PageLogic {
         }
     }
 
-    /** Starts a run of this plan; what an earlier run has done is found in place. */
-    public void begin(Prepared prepared) {
+    /** Starts a run of this plan. Work done by an earlier run is detected as up to date. */
+    public void begin(PreparedPlan prepared) {
         show(prepared);
         start(prepared);
     }
 
-    /** Whether it began: a start that is refused takes nothing away of what is known of the run before. */
-    private boolean start(Prepared prepared) {
-        follows = true;
+    /** Starts the run and returns whether it started. A refused start keeps the state of the previous run. */
+    private boolean start(PreparedPlan prepared) {
+        autoSelect = true;
         notice.set("");
-        int mine = ++generation;
+        int startedGeneration = ++generation;
         RunState before = state;
         try {
-            Consumer<Heard> inbox = relay.to(batch -> {
-                if (mine == generation) {
+            Consumer<RunUpdate> inbox = relay.connect(batch -> {
+                if (startedGeneration == generation) {
                     accept(batch);
                 }
             });
-            draft.stillHolds(prepared);
-            running = bench.start(
+            draft.requireCurrent(prepared);
+            running = workbench.start(
                     prepared,
-                    prepared.errand().mode(),
-                    entry -> inbox.accept(new Heard.Happened(entry)),
-                    line -> inbox.accept(new Heard.Said(line.as(words.said(line.text())))));
+                    prepared.operation().mode(),
+                    entry -> inbox.accept(new RunUpdate.Happened(entry)),
+                    line -> inbox.accept(new RunUpdate.OutputLine(line.withText(labels.evidence(line.text())))));
         } catch (ProblemException e) {
-            phase.set(Phase.FAILED);
-            say(e.problem());
+            phase.set(RunPhase.FAILED);
+            showNotice(e.problem());
             tick();
             return false;
         }
-        alive = Optional.empty();
+        liveLockHolder = Optional.empty();
         if (Objects.equals(state, before)) {
-            phase.set(Phase.RUNNING);
+            phase.set(RunPhase.RUNNING);
         }
         tick();
         return true;
     }
 
-    private void accept(List<Heard> batch) {
+    private void accept(List<RunUpdate> batch) {
         RunState before = Objects.requireNonNull(state);
-        News news = News.of(batch, before, words);
-        RunState after = news.after();
+        RunUpdateBatch updates = RunUpdateBatch.of(batch, before, labels);
+        RunState after = updates.after();
         state = after;
-        log.add(news.lines());
-        news.changed(before)
-                .forEach(ordinal -> listeners.forEach(listener -> listener.changed(ordinal, after.status(ordinal))));
-        follow(before, after, news.touched());
-        phase.set(phase.get().then(after));
+        log.add(updates.lines());
+        updates.changedSteps(before)
+                .forEach(ordinal ->
+                        listeners.forEach(listener -> listener.onStepChanged(ordinal, after.status(ordinal))));
+        updateSelection(before, after, updates.affectedSteps());
+        phase.set(phase.get().next(after));
         tick();
-        if (news.ended()) {
+        if (updates.ended()) {
             plan.get()
-                    .filter(Prepared::builds)
-                    .ifPresent(any -> draft.ranProperty().set(Optional.ofNullable(state)));
-            plan.get().ifPresent(ran -> over.accept(ran, phase.get() == Phase.READY));
-            List.copyOf(atEnd).forEach(Runnable::run);
-            atEnd.clear();
+                    .filter(PreparedPlan::appliesClusterPlan)
+                    .ifPresent(ignored -> draft.lastRunProperty().set(Optional.ofNullable(state)));
+            plan.get().ifPresent(finished -> endHandler.accept(finished, phase.get() == RunPhase.READY));
+            List.copyOf(endCallbacks).forEach(Runnable::run);
+            endCallbacks.clear();
         }
     }
 
-    /** The first failure is always shown; else the newest work, until the user chooses a step. */
-    private void follow(RunState before, RunState after, Set<Integer> touched) {
+    /** Selects the first failure in any case. Otherwise selects the newest running step, until the user selects one. */
+    private void updateSelection(RunState before, RunState after, Set<Integer> affectedSteps) {
         OptionalInt failed = before.count(StepStatus.FAILED) > 0
                 ? OptionalInt.empty()
-                : touched.stream()
+                : affectedSteps.stream()
                         .mapToInt(ordinal -> ordinal)
                         .filter(ordinal -> after.status(ordinal) == StepStatus.FAILED)
                         .findFirst();
         if (failed.isPresent()) {
-            follows = false;
+            autoSelect = false;
             selected.set(failed.getAsInt());
-        } else if (follows
-                && (selected.get() < 0 || !after.status(selected.get()).running())) {
-            int[] atWork = after.running();
-            if (atWork.length > 0) {
-                selected.set(atWork[atWork.length - 1]);
+        } else if (autoSelect
+                && (selected.get() < 0 || !after.status(selected.get()).isRunning())) {
+            int[] runningSteps = after.running();
+            if (runningSteps.length > 0) {
+                selected.set(runningSteps[runningSteps.length - 1]);
             } else if (selected.get() < 0) {
-                touched.stream().reduce((first, last) -> last).ifPresent(selected::set);
+                affectedSteps.stream().reduce((first, last) -> last).ifPresent(selected::set);
             }
         }
     }
 
-    /** Called once a second, too, while the run goes on: times are shown that change without an event. */
+    /** Updates the displayed values. Also called once a second during a run, because times change without an event. */
     public void tick() {
         RunState run = state;
         if (run == null) {
             return;
         }
         Instant instant = clock.instant();
-        elapsed.set(PlanWords.watch(run.lasted(instant)));
+        elapsed.set(PlanLabels.formatDuration(run.elapsedAt(instant)));
         progress.set(Math.max(progress.get(), run.progress()));
-        StepDetails details = new StepDetails(run.plan(), words, alive);
+        StepDetailFactory details = new StepDetailFactory(run.plan(), labels, liveLockHolder);
         detail.set(
                 selected.get() < 0
                         ? Optional.empty()
-                        : Optional.of(details.of(run.step(selected.get()), selected.get(), instant, this::evidence)));
-        now.set(phase.get().running() ? details.now(run, instant) : details.end(run));
-        headline.set(Errands.headline(errand(), phase.get(), words.texts()));
-        primary.set(Errands.primary(errand(), phase.get(), words.texts()));
-        mayGoBack.set(!phase.get().running());
-        problems.set(phase.get() == Phase.FAILED ? details.problems(run) : List.of());
+                        : Optional.of(
+                                details.create(run.step(selected.get()), selected.get(), instant, this::evidence)));
+        activity.set(phase.get().isRunning() ? details.describeProgress(run, instant) : details.describeOutcome(run));
+        headline.set(RunOperationTexts.headline(operation(), phase.get(), labels.texts()));
+        primaryText.set(RunOperationTexts.primaryButtonText(operation(), phase.get(), labels.texts()));
+        mayGoBack.set(!phase.get().isRunning());
+        problems.set(phase.get() == RunPhase.FAILED ? details.problems(run) : List.of());
     }
 
-    /** The user chose a step: following ends. */
+    /** Selects a step for the user and ends automatic selection. */
     public void select(int ordinal) {
-        follows = false;
+        autoSelect = false;
         selected.set(ordinal);
         tick();
     }
 
-    public void stop(Event.Cancel how) {
-        if (running != null && phase.get().running()) {
-            running.cancel(how);
-            phase.set(how == Event.Cancel.NOW ? Phase.STOPPING : Phase.FINISHING);
+    public void stop(RunEvent.CancelMode cancel) {
+        if (running != null && phase.get().isRunning()) {
+            running.cancel(cancel);
+            phase.set(cancel == RunEvent.CancelMode.NOW ? RunPhase.STOPPING : RunPhase.FINISHING);
             tick();
         }
     }
 
-    /** Goes on by a plan that has something more in it, if that begins; how far it was and what was said stays. */
-    boolean goOn(Prepared more) {
-        boolean begun = start(more);
-        if (begun) {
-            state = RunState.of(more.plan());
+    /** Resumes with an extended plan if it can be started. Progress and log are kept. */
+    boolean resumeWith(PreparedPlan extendedPlan) {
+        boolean started = start(extendedPlan);
+        if (started) {
+            state = RunState.of(extendedPlan.plan());
             selected.set(-1);
-            plan.set(Optional.of(more));
+            plan.set(Optional.of(extendedPlan));
             tick();
         }
-        return begun;
+        return started;
     }
 
     /** Runs the same plan again. */
     public void retry() {
-        if (!phase.get().running()) {
+        if (!phase.get().isRunning()) {
             plan.get().ifPresent(this::begin);
         }
     }
 
     /**
-     * Why the cluster could not be taken over. When the Hearth that seemed silent is alive, that is why the run has
-     * failed.
+     * Shows why a lock takeover or a new plan was refused. If the Hearth instance that seemed gone is alive, that
+     * becomes the reason for the failure.
      */
-    void refused(Problem problem) {
-        alive = Optional.of(problem).filter(some -> some.code() == ProblemCode.CLUSTER_BUSY);
-        say(problem);
+    void onRefused(Problem problem) {
+        liveLockHolder = Optional.of(problem).filter(refusal -> refusal.code() == ProblemCode.CLUSTER_BUSY);
+        showNotice(problem);
         tick();
     }
 
-    private void say(Problem problem) {
-        ProblemText text = ProblemText.of(problem, words.texts());
+    private void showNotice(Problem problem) {
+        ProblemText text = ProblemText.of(problem, labels.texts());
         notice.set(text.found() + " " + text.fix());
     }
 
-    /** What was heard of the run so far, without secrets; empty before there is one. */
-    Optional<RunReport> report(RunReport.Suspected causes) {
+    /** Returns a report of the run so far with secrets masked, or empty if there is no run. */
+    Optional<RunReport> report(RunReport.CauseLookup causes) {
         return plan.get()
                 .map(prepared -> RunReport.of(
                                 prepared,
@@ -336,25 +341,25 @@ public final class RunViewModel implements PageLogic {
                                 causes,
                                 log.all(),
                                 clock.instant())
-                        .masked(bench.secrets()));
+                        .masked(workbench.secrets()));
     }
 
-    /** Stops and calls back when the run has ended; at once when there is none. */
-    public void stopThen(Event.Cancel how, Runnable then) {
-        if (phase.get().running()) {
-            atEnd.add(then);
-            stop(how);
+    /** Stops the run and calls back when it has ended, or immediately if none is running. */
+    public void stopThen(RunEvent.CancelMode cancel, Runnable callback) {
+        if (phase.get().isRunning()) {
+            endCallbacks.add(callback);
+            stop(cancel);
         } else {
-            then.run();
+            callback.run();
         }
     }
 
-    /** Whether closing the window now would cut a run off. */
-    public boolean atWork() {
-        return phase.get().running();
+    /** Returns whether closing the window would interrupt a run. */
+    public boolean isRunning() {
+        return phase.get().isRunning();
     }
 
-    void listen(StepListener listener) {
+    void addStepListener(StepStatusListener listener) {
         listeners.add(listener);
     }
 
@@ -362,45 +367,45 @@ public final class RunViewModel implements PageLogic {
         return state == null ? StepStatus.WAITING : state.status(ordinal);
     }
 
-    /** Title of what seems to hinder the step's wait; empty when nothing does. */
-    String cause(int ordinal) {
+    /** Returns the title of the problem that seems to stall the step, or an empty string. */
+    String hindranceTitle(int ordinal) {
         return Optional.ofNullable(state)
-                .flatMap(run -> run.step(ordinal).hindrance())
-                .map(problem -> ProblemText.of(problem, words.texts()).title())
+                .flatMap(run -> run.step(ordinal).currentSuspectedCause())
+                .map(problem -> ProblemText.of(problem, labels.texts()).title())
                 .orElse("");
     }
 
-    /** All that is known of it; only while there is a plan. */
+    /** Returns the step's full state. Requires a plan. */
     StepState step(int ordinal) {
         return Objects.requireNonNull(state).step(ordinal);
     }
 
-    /** Empty while there is none. */
+    /** Returns the step's evidence, or an empty string if there is none. */
     String evidence(int ordinal) {
         return state == null ? "" : state.step(ordinal).evidence();
     }
 
     Optional<Plan> steps() {
-        return plan.get().map(Prepared::plan);
+        return plan.get().map(PreparedPlan::plan);
     }
 
-    PlanWords words() {
-        return words;
+    PlanLabels labels() {
+        return labels;
     }
 
     LogModel log() {
         return log;
     }
 
-    public ObservableValue<Optional<Prepared>> planProperty() {
+    public ObservableValue<Optional<PreparedPlan>> planProperty() {
         return plan;
     }
 
-    ObservableValue<Phase> phaseProperty() {
+    ObservableValue<RunPhase> phaseProperty() {
         return phase;
     }
 
-    /** 0 to 1; never falls, over retries of one plan too. */
+    /** The progress from 0 to 1. It never decreases, even across retries of one plan. */
     DoubleProperty progressProperty() {
         return progress;
     }
@@ -413,9 +418,9 @@ public final class RunViewModel implements PageLogic {
         return elapsed;
     }
 
-    /** What goes on, or what it came to. */
-    StringProperty nowProperty() {
-        return now;
+    /** The current activity, or the outcome. */
+    StringProperty activityProperty() {
+        return activity;
     }
 
     StringProperty noticeProperty() {

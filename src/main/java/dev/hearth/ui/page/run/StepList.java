@@ -2,14 +2,14 @@
 package dev.hearth.ui.page.run;
 
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.run.StepStatus;
-import dev.hearth.ui.fx.Hint;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.graph.GraphModel;
-import dev.hearth.ui.graph.Group;
 import dev.hearth.ui.graph.GroupState;
-import dev.hearth.ui.graph.PlanWords;
-import dev.hearth.ui.graph.StatusLook;
+import dev.hearth.ui.graph.PlanLabels;
+import dev.hearth.ui.graph.StatusStyle;
+import dev.hearth.ui.graph.StepGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
@@ -30,57 +30,63 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The same groups and steps as in the graph, as a list: for the keyboard, for screen readers and for reading. */
-final class StepList extends TreeView<StepList.Place> {
-    /** Width from which there is room beside a name, in pixels. */
-    private static final double SIDE = 190;
+/** Lists the same groups and steps as the graph, for keyboard use, screen readers and reading. */
+final class StepList extends TreeView<StepList.Item> {
+    /** Minimum width in pixels at which text is shown beside a step's name. */
+    private static final double MIN_WIDTH_FOR_SIDE_TEXT = 190;
 
     private final RunViewModel model;
-    private final List<TreeItem<Place>> groups = new ArrayList<>();
-    private final List<TreeItem<Place>> steps = new ArrayList<>();
+    private final List<TreeItem<Item>> groups = new ArrayList<>();
+    private final List<TreeItem<Item>> steps = new ArrayList<>();
     private final List<Cell> cells = new ArrayList<>();
     private final GraphModel graph;
-    private boolean quiet;
-    /** Whether the user has scrolled: then the list stays there until a step is chosen. */
-    private boolean free;
-    /** The step that the list is moved to. */
-    private int sought;
-    /** How often it still is: the first time, what was unfolded has no height yet. */
-    private int moves;
+    private boolean syncing;
+    /** Whether the user has scrolled. The list then keeps its position until a step is selected. */
+    private boolean userScrolled;
+    /** The step to scroll to. */
+    private int scrollTarget;
+    /** The number of scroll attempts left. At the first attempt, newly expanded rows have no height yet. */
+    private int remainingScrolls;
 
     /**
-     * What a row is about. It stays through a run: for an item's new value, the toolkit lays the whole list out again.
+     * Identifies a row. It is constant during a run, because JavaFX lays out the whole list again when an item's value
+     * changes.
      *
-     * @param step ordinal; -1 for the group's own row
+     * @param step the ordinal, or -1 for a group's row
      */
-    record Place(Group group, int step, String title) {}
+    record Item(StepGroup group, int step, String title) {}
 
     /**
-     * How it stands now.
+     * The current state of a row.
      *
-     * @param hindered whether something seems to hinder its wait
-     * @param side what stands at the right: how many are ready, how long it took, what it does
-     * @param more what a step that is hindered seems to wait for; else empty
+     * @param stalled whether the step seems stalled
+     * @param side the text on the right: the ready count, the duration or the activity
+     * @param stallReason what a stalled step seems to be waiting for, otherwise empty
      */
-    private record Row(StepStatus status, boolean hindered, String side, String more) {}
+    private record Row(StepStatus status, boolean stalled, String side, String stallReason) {}
 
-    /** @param onPick hears the ordinal of the step that the user chose here */
+    /**
+     * Creates the list.
+     *
+     * @param onPick receives the ordinal of the step that the user selected here
+     */
     StepList(RunViewModel model, GraphModel graph, Plan plan, IntConsumer onPick) {
         this.model = model;
         this.graph = graph;
-        PlanWords words = model.words();
+        PlanLabels labels = model.labels();
         setId("run-steps");
         getStyleClass().addAll("dense", "run-steps");
-        setAccessibleText(words.texts().get("run.steps"));
+        setAccessibleText(labels.texts().get("run.steps"));
         setShowRoot(false);
         setFixedCellSize(26);
-        TreeItem<Place> root = new TreeItem<>();
+        TreeItem<Item> root = new TreeItem<>();
         for (int i = 0; i < plan.size(); i++) {
-            steps.add(new TreeItem<>(new Place(graph.groupOf(i), i, words.step(plan.info(i)))));
+            steps.add(new TreeItem<>(new Item(graph.groupOf(i), i, labels.step(plan.info(i)))));
         }
-        for (Group group : graph.groups()) {
-            String title = group.lane().equals(GraphModel.CLUSTER) ? words.group(group) : words.groupInLane(group);
-            TreeItem<Place> item = new TreeItem<>(new Place(group, -1, title));
+        for (StepGroup group : graph.groups()) {
+            String title =
+                    group.lane().equals(GraphModel.CLUSTER_LANE) ? labels.group(group) : labels.groupInLane(group);
+            TreeItem<Item> item = new TreeItem<>(new Item(group, -1, title));
             group.steps().forEach(step -> item.getChildren().add(steps.get(step)));
             groups.add(item);
             root.getChildren().add(item);
@@ -88,110 +94,111 @@ final class StepList extends TreeView<StepList.Place> {
         setRoot(root);
         setCellFactory(view -> new Cell());
         getSelectionModel().selectedItemProperty().subscribe(item -> {
-            if (item != null && !quiet) {
-                Place place = item.getValue();
-                quiet = true;
+            if (item != null && !syncing) {
+                Item value = item.getValue();
+                syncing = true;
                 onPick.accept(
-                        place.step() >= 0 ? place.step() : place.group().steps().getFirst());
-                quiet = false;
+                        value.step() >= 0 ? value.step() : value.group().steps().getFirst());
+                syncing = false;
             }
         });
-        // Before the list itself, which keeps what it uses.
-        addEventFilter(ScrollEvent.SCROLL, scroll -> free |= scroll.getDeltaY() != 0);
-        addEventFilter(MouseEvent.MOUSE_PRESSED, press -> free |= onBar(press.getTarget()));
+        // Use a filter, because the list consumes the scroll events that it handles.
+        addEventFilter(ScrollEvent.SCROLL, scroll -> userScrolled |= scroll.getDeltaY() != 0);
+        addEventFilter(MouseEvent.MOUSE_PRESSED, press -> userScrolled |= isOnScrollBar(press.getTarget()));
     }
 
-    private static boolean onBar(EventTarget target) {
-        return target instanceof Node node && (node instanceof ScrollBar || onBar(node.getParent()));
+    private static boolean isOnScrollBar(EventTarget target) {
+        return target instanceof Node node && (node instanceof ScrollBar || isOnScrollBar(node.getParent()));
     }
 
-    void changed(int ordinal) {
-        Group group = graph.groupOf(ordinal);
+    void onStepChanged(int ordinal) {
+        StepGroup group = graph.groupOf(ordinal);
         for (Cell cell : cells) {
-            Place place = cell.getItem();
-            if (place != null
-                    && (place.step() == ordinal
-                            || (place.step() < 0 && place.group().equals(group)))) {
-                cell.draw(place);
+            Item value = cell.getItem();
+            if (value != null
+                    && (value.step() == ordinal
+                            || (value.step() < 0 && value.group().equals(group)))) {
+                cell.draw(value);
             }
         }
     }
 
-    private Row row(Place place) {
-        int step = place.step();
+    private Row row(Item value) {
+        int step = value.step();
         if (step < 0) {
-            Group group = place.group();
+            StepGroup group = value.group();
             GroupState state =
                     GroupState.of(group.steps().stream().map(model::status).toList());
             return new Row(
                     state.status(),
-                    group.steps().stream().anyMatch(each -> !model.cause(each).isEmpty()),
+                    group.steps().stream()
+                            .anyMatch(each -> !model.hindranceTitle(each).isEmpty()),
                     state.ready() + "/" + state.total(),
                     "");
         }
         StepStatus status = model.status(step);
-        String side = status.ready()
-                ? model.step(step).took().map(PlanWords::watch).orElse("")
-                : status == StepStatus.WAITING ? "" : model.words().status(status);
-        String cause = model.cause(step);
+        String side = status.isReady()
+                ? model.step(step).duration().map(PlanLabels::formatDuration).orElse("")
+                : status == StepStatus.WAITING ? "" : model.labels().status(status);
+        String cause = model.hindranceTitle(step);
         return new Row(
                 status,
                 !cause.isEmpty(),
-                cause.isEmpty() ? side : model.words().held(),
-                cause.isEmpty() ? "" : model.words().hindered(cause));
+                cause.isEmpty() ? side : model.labels().stalledShort(),
+                cause.isEmpty() ? "" : model.labels().stalled(cause));
     }
 
     /**
-     * Selects and unfolds what the user chose elsewhere, without telling the model, which knows; what was chosen here
-     * is in sight.
+     * Selects and reveals a step that the user selected elsewhere, without notifying the model. A step selected in this
+     * list is already visible.
      */
     void show(int ordinal) {
-        if (!quiet) {
-            free = false;
+        if (!syncing) {
+            userScrolled = false;
             follow(ordinal);
         }
     }
 
-    /** As {@link #show}, for what nobody chose: whoever has scrolled goes on looking at what is there. */
+    /** Like {@link #show}, for an automatic selection. If the user has scrolled, the position is kept. */
     void follow(int ordinal) {
         if (ordinal < 0) {
             return;
         }
-        TreeItem<Place> group = groups.get(graph.groupOf(ordinal).index());
-        quiet = true;
-        group.setExpanded(group.isExpanded() || !free);
+        TreeItem<Item> group = groups.get(graph.groupOf(ordinal).index());
+        syncing = true;
+        group.setExpanded(group.isExpanded() || !userScrolled);
         getSelectionModel().select(getRow(group.isExpanded() ? steps.get(ordinal) : group));
-        quiet = false;
-        if (free) {
+        syncing = false;
+        if (userScrolled) {
             return;
         }
-        boolean asked = moves > 0;
-        sought = ordinal;
-        moves = 2;
-        if (!asked) {
-            UiThread.later(this::reveal);
+        boolean scrollPending = remainingScrolls > 0;
+        scrollTarget = ordinal;
+        remainingScrolls = 2;
+        if (!scrollPending) {
+            UiThread.runLater(this::scrollToTarget);
         }
     }
 
     /**
-     * With three rows before it; near the end the very end, because the last rows may be placed by a height that is out
-     * of date.
+     * Scrolls with three rows of context. Near the end it scrolls to the very end, because the last rows may be
+     * positioned with a stale height.
      */
-    private void reveal() {
-        if (free) {
-            moves = 0;
+    private void scrollToTarget() {
+        if (userScrolled) {
+            remainingScrolls = 0;
             return;
         }
         layout();
-        int row = getRow(steps.get(sought));
+        int row = getRow(steps.get(scrollTarget));
         scrollTo(row + 4 >= getExpandedItemCount() ? getExpandedItemCount() : Math.max(0, row - 3));
-        if (--moves > 0) {
-            UiThread.later(this::reveal);
+        if (--remainingScrolls > 0) {
+            UiThread.runLater(this::scrollToTarget);
         }
     }
 
-    private final class Cell extends TreeCell<Place> {
-        private final FontIcon icon = StatusLook.picture(StepStatus.WAITING);
+    private final class Cell extends TreeCell<Item> {
+        private final FontIcon icon = StatusStyle.createIcon(StepStatus.WAITING);
         private final Label title = new Label();
         private final Label side = new Label();
         private final HBox content = new HBox(6, icon, title, side);
@@ -204,8 +211,8 @@ final class StepList extends TreeView<StepList.Place> {
             title.setMaxWidth(Double.MAX_VALUE);
             HBox.setHgrow(title, Priority.ALWAYS);
             side.setMinWidth(Region.USE_PREF_SIZE);
-            // Where there is little room, the picture says how a step stands, and its name is read.
-            side.visibleProperty().bind(StepList.this.widthProperty().greaterThan(SIDE));
+            // In a narrow list, the icon conveys the status and leaves the space to the name.
+            side.visibleProperty().bind(StepList.this.widthProperty().greaterThan(MIN_WIDTH_FOR_SIDE_TEXT));
             side.managedProperty().bind(side.visibleProperty());
             side.getStyleClass().add("run-side");
             content.setMinWidth(0);
@@ -213,9 +220,9 @@ final class StepList extends TreeView<StepList.Place> {
         }
 
         @Override
-        protected void updateItem(@Nullable Place place, boolean empty) {
-            super.updateItem(place, empty);
-            Place shown = empty ? null : place;
+        protected void updateItem(@Nullable Item value, boolean empty) {
+            super.updateItem(value, empty);
+            Item shown = empty ? null : value;
             setGraphic(shown == null ? null : content);
             pseudoClassStateChanged(PseudoClass.getPseudoClass("group"), shown != null && shown.step() < 0);
             if (shown != null) {
@@ -223,23 +230,23 @@ final class StepList extends TreeView<StepList.Place> {
             }
         }
 
-        void draw(Place place) {
-            Row shown = row(place);
-            StatusLook.show(icon, shown.status());
-            StatusLook.show(content, shown.status());
-            if (shown.hindered()) {
-                StatusLook.hinder(icon);
-                StatusLook.hinder(content);
+        void draw(Item value) {
+            Row shown = row(value);
+            StatusStyle.apply(icon, shown.status());
+            StatusStyle.apply(content, shown.status());
+            if (shown.stalled()) {
+                StatusStyle.markStalled(icon);
+                StatusStyle.markStalled(content);
             }
-            Hint.on(
+            LazyTooltip.install(
                     this,
-                    () -> shown.more().isEmpty() && title.getWidth() < title.prefWidth(-1)
-                            ? place.title()
-                            : shown.more());
-            title.setText(place.title());
+                    () -> shown.stallReason().isEmpty() && title.getWidth() < title.prefWidth(-1)
+                            ? value.title()
+                            : shown.stallReason());
+            title.setText(value.title());
             side.setText(shown.side());
-            setAccessibleText(place.title() + ", " + model.words().status(shown.status()) + ", "
-                    + (shown.more().isEmpty() ? shown.side() : shown.more()));
+            setAccessibleText(value.title() + ", " + model.labels().status(shown.status()) + ", "
+                    + (shown.stallReason().isEmpty() ? shown.side() : shown.stallReason()));
         }
     }
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The page on which a cluster is built: graph, list, the step in detail, the log, and what to do when something fails.
- * The view-models are tested on recorded entries without a toolkit, the page on the headless one.
+ * The Run page: graph, step list, step details, log and the actions after a failure. The view models are tested with
+ * recorded entries and no toolkit, and the page on the headless toolkit.
  */
 @NullMarked
 package dev.hearth.ui.page.run;

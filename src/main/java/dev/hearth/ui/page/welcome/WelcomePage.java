@@ -2,29 +2,29 @@
 package dev.hearth.ui.page.welcome;
 
 import atlantafx.base.theme.Styles;
-import dev.hearth.domain.cluster.Health;
-import dev.hearth.domain.cluster.LastLook;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.port.ClusterStore.Saved;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.component.Age;
-import dev.hearth.ui.component.Buttons;
-import dev.hearth.ui.component.Card;
-import dev.hearth.ui.component.Column;
-import dev.hearth.ui.component.Dialog;
-import dev.hearth.ui.component.HealthMark;
-import dev.hearth.ui.component.Overlay;
-import dev.hearth.ui.component.PageScroll;
-import dev.hearth.ui.component.ProblemRow;
-import dev.hearth.ui.component.Words;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.ClusterStore.StoredCluster;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.control.HealthIcon;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ModalDialog;
+import dev.hearth.ui.control.PageScrollPanes;
+import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.control.RelativeTime;
 import dev.hearth.ui.fx.Fonts;
-import dev.hearth.ui.fx.Hint;
 import dev.hearth.ui.fx.Icon;
-import dev.hearth.ui.fx.Piecemeal;
-import dev.hearth.ui.fx.Ruler;
-import dev.hearth.ui.page.welcome.WelcomeViewModel.Way;
-import dev.hearth.ui.wizard.Page;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.fx.IncrementalWork;
+import dev.hearth.ui.fx.LazyTooltip;
+import dev.hearth.ui.fx.TextMetrics;
+import dev.hearth.ui.page.welcome.WelcomeViewModel.ImportSource;
+import dev.hearth.ui.wizard.PageModel;
+import dev.hearth.ui.wizard.WizardPage;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -43,80 +43,96 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** What Hearth does, in a sentence; and the three ways to begin. */
-public final class WelcomePage implements Page {
-    /** Of a cluster's name, in pixels: of a longer one a tooltip has the rest. */
-    private static final double NAME = 240;
-    /** Size of texts, in pixels. */
-    private static final double USUAL = 14;
+/** The Welcome page: a one-sentence description of Hearth and the three ways to start. */
+public final class WelcomePage implements WizardPage {
+    /** Maximum width of a cluster name, in pixels. A longer name is shown in a tooltip. */
+    private static final double MAX_NAME_WIDTH = 240;
+    /** Font size in pixels. */
+    private static final double FONT_SIZE = 14;
 
     private final WelcomeViewModel model;
     private final Texts texts;
     private final InstantSource clock;
-    private final VBox recent = new Column(6);
-    private final VBox unread = new Column(8);
-    private final VBox problems = new Column(8);
+    private final VBox recent = new CachingVBox(6);
+    private final VBox unreadable = new CachingVBox(8);
+    private final VBox problems = new CachingVBox(8);
     private final Button create;
-    private final Overlay view;
-    private final Piecemeal making = new Piecemeal();
+    private final DialogOverlay view;
+    private final IncrementalWork incrementalBuild = new IncrementalWork();
 
-    /** @param dialogs for each way that is asked about */
+    /**
+     * Creates the page.
+     *
+     * @param dialogs creates the dialog for each import source
+     */
     public WelcomePage(
-            WelcomeViewModel model, boolean practice, Texts texts, InstantSource clock, Function<Way, Dialog> dialogs) {
+            WelcomeViewModel model,
+            boolean practice,
+            Texts texts,
+            InstantSource clock,
+            Function<ImportSource, ModalDialog> dialogs) {
         this.model = model;
         this.texts = texts;
         this.clock = clock;
         create = Buttons.of(
                 "welcome-new", Icon.NEXT, texts.get("welcome.new"), model::create, Styles.ACCENT, Styles.LARGE);
         create.setContentDisplay(ContentDisplay.RIGHT);
-        Card fresh = new Card(Icon.ADD, texts.get("welcome.new.title"), words("welcome.new.text"), create);
-        Card play = new Card(
+        Card newClusterCard =
+                new Card(Icon.ADD, texts.get("welcome.new.title"), description("welcome.new.text"), create);
+        Card practiceCard = new Card(
                 Icon.PRACTICE,
                 texts.get(practice ? "welcome.practice.now" : "welcome.practice.title"),
-                words("welcome.practice.text"),
-                Buttons.of("welcome-practice", Icon.RUN, texts.get("welcome.practice"), model::practise, Styles.LARGE));
-        play.lookupAll("#welcome-practice").forEach(node -> node.setDisable(practice));
-        unread.setId("unread");
-        Card open = new Card(Icon.OPEN, texts.get("welcome.open.title"), recent, unread)
-                .withTools(
+                description("welcome.practice.text"),
+                Buttons.of(
+                        "welcome-practice",
+                        Icon.RUN,
+                        texts.get("welcome.practice"),
+                        model::startPractice,
+                        Styles.LARGE));
+        practiceCard.lookupAll("#welcome-practice").forEach(node -> node.setDisable(practice));
+        unreadable.setId("unread");
+        Card openCard = new Card(Icon.OPEN, texts.get("welcome.open.title"), recent, unreadable)
+                .withHeaderControls(
                         Buttons.of("welcome-open-file", Icon.FILE, texts.get("welcome.open.file"), model::openFile),
-                        way(Way.ADOPTION, Icon.ADOPT),
-                        way(Way.KIT, Icon.KIT));
-        open.setMinHeight(150);
-        HBox ways = new HBox(16, fresh, play);
-        for (Card card : List.of(fresh, play)) {
+                        importButton(ImportSource.ADOPTION, Icon.ADOPT),
+                        importButton(ImportSource.KIT, Icon.RECOVERY_KIT));
+        openCard.setMinHeight(150);
+        HBox choices = new HBox(16, newClusterCard, practiceCard);
+        for (Card card : List.of(newClusterCard, practiceCard)) {
             HBox.setHgrow(card, Priority.ALWAYS);
             card.setPrefWidth(360);
         }
-        VBox head = new Column(
+        VBox header = new CachingVBox(
                 8,
-                Words.of(texts.get("welcome.title"), "h-display"),
-                Words.of(texts.get("welcome.text"), "h-lead", "h-muted"));
-        VBox column = new Column(20, head, problems, ways, open);
+                Labels.wrapping(texts.get("welcome.title"), "h-display"),
+                Labels.wrapping(texts.get("welcome.text"), "h-lead", "h-muted"));
+        VBox column = new CachingVBox(20, header, problems, choices, openCard);
         column.setMaxWidth(820);
         HBox centred = new HBox(column);
         HBox.setHgrow(column, Priority.ALWAYS);
         centred.setAlignment(Pos.TOP_CENTER);
         column.setPadding(new Insets(36, 16, 16, 16));
-        view = new Overlay(PageScroll.around(centred));
-        model.askedProperty()
-                .subscribe(asked -> asked.ifPresentOrElse(way -> ask(() -> dialogs.apply(way)), () -> {
-                    making.forget();
-                    view.hide();
-                }));
+        view = new DialogOverlay(PageScrollPanes.wrap(centred));
+        model.importSourceProperty()
+                .subscribe(
+                        selected -> selected.ifPresentOrElse(source -> showDialog(() -> dialogs.apply(source)), () -> {
+                            incrementalBuild.cancel();
+                            view.hide();
+                        }));
         recent.setId("recent");
-        model.recentProperty().addListener((all, was, is) -> show(is));
-        model.begunProperty()
-                .addListener((all, was, is) -> show(model.recentProperty().get()));
-        model.problems().addListener((all, was, is) -> show());
-        model.unreadProperty().addListener((all, was, is) -> show());
+        model.recentProperty().addListener((observable, oldValue, newValue) -> show(newValue));
+        model.unfinishedBuildsProperty()
+                .addListener((observable, oldValue, newValue) ->
+                        show(model.recentProperty().get()));
+        model.problems().addListener((observable, oldValue, newValue) -> show());
+        model.unreadableProperty().addListener((observable, oldValue, newValue) -> show());
         show(model.recentProperty().get());
         show();
     }
 
-    /** What a way is; the buttons below stand in one row, however long the words are. */
-    private Label words(String key) {
-        Label label = Words.of(texts.get(key), "h-muted");
+    /** Creates a description that grows, so that the buttons below align whatever the text length. */
+    private Label description(String key) {
+        Label label = Labels.wrapping(texts.get(key), "h-muted");
         label.setAlignment(Pos.TOP_LEFT);
         label.setMaxHeight(Double.MAX_VALUE);
         VBox.setVgrow(label, Priority.ALWAYS);
@@ -124,7 +140,7 @@ public final class WelcomePage implements Page {
     }
 
     @Override
-    public PageLogic logic() {
+    public PageModel pageModel() {
         return model;
     }
 
@@ -138,16 +154,20 @@ public final class WelcomePage implements Page {
         create.requestFocus();
     }
 
-    /** A form is made in one event and drawn in the next. */
-    private void ask(Supplier<Dialog> form) {
-        making.begin(() -> {
-            Dialog dialog = form.get();
-            making.then(() -> view.show(dialog));
+    /** Builds the dialog in one event and shows it in the next. */
+    private void showDialog(Supplier<ModalDialog> form) {
+        incrementalBuild.restart(() -> {
+            ModalDialog dialog = form.get();
+            incrementalBuild.enqueue(() -> view.show(dialog));
         });
     }
 
-    private Button way(Way way, Icon icon) {
-        return Buttons.of("welcome-" + way.id(), icon, texts.get("welcome.open." + way.id()), () -> model.ask(way));
+    private Button importButton(ImportSource source, Icon icon) {
+        return Buttons.of(
+                "welcome-" + source.id(),
+                icon,
+                texts.get("welcome.open." + source.id()),
+                () -> model.requestImport(source));
     }
 
     private void show() {
@@ -156,67 +176,78 @@ public final class WelcomePage implements Page {
                         .map(problem -> new ProblemRow(problem, texts))
                         .toList());
         problems.setManaged(!problems.getChildren().isEmpty());
-        // What was just tried to open is said above already.
-        List<Problem> left = model.unreadProperty().get().stream()
-                .filter(some -> model.problems().getValue().stream()
-                        .noneMatch(said ->
-                                said.code() == some.code() && said.args().equals(some.args())))
+        // A cluster that just failed to open is already reported above.
+        List<Problem> remaining = model.unreadableProperty().get().stream()
+                .filter(candidate -> model.problems().getValue().stream()
+                        .noneMatch(shown ->
+                                shown.code() == candidate.code() && shown.args().equals(candidate.args())))
                 .toList();
-        unread.getChildren()
-                .setAll(left.stream()
+        unreadable
+                .getChildren()
+                .setAll(remaining.stream()
                         .map(problem -> new ProblemRow(problem, texts))
                         .toList());
-        if (!left.isEmpty()) {
-            unread.getChildren().addFirst(Words.of(texts.get("welcome.unread"), "h-muted"));
+        if (!remaining.isEmpty()) {
+            unreadable.getChildren().addFirst(Labels.wrapping(texts.get("welcome.unread"), "h-muted"));
         }
-        unread.setManaged(!left.isEmpty());
+        unreadable.setManaged(!remaining.isEmpty());
     }
 
-    private void show(List<Saved> clusters) {
-        double names =
-                Math.min(NAME, Ruler.widest(clusters.stream().map(this::name).toList(), Fonts.STRONG, USUAL));
-        double nodes = Ruler.widest(clusters.stream().map(this::nodes).toList(), Fonts.TEXT, USUAL);
+    private void show(List<StoredCluster> clusters) {
+        double nameWidth = Math.min(
+                MAX_NAME_WIDTH,
+                TextMetrics.maxWidth(clusters.stream().map(this::name).toList(), Fonts.STRONG, FONT_SIZE));
+        double countWidth =
+                TextMetrics.maxWidth(clusters.stream().map(this::nodeCountText).toList(), Fonts.TEXT, FONT_SIZE);
         recent.getChildren()
-                .setAll(clusters.stream().map(saved -> row(saved, names, nodes)).toList());
+                .setAll(clusters.stream()
+                        .map(saved -> row(saved, nameWidth, countWidth))
+                        .toList());
         if (clusters.isEmpty()) {
-            recent.getChildren().add(Words.of(texts.get("welcome.open.none"), "h-muted"));
+            recent.getChildren().add(Labels.wrapping(texts.get("welcome.open.none"), "h-muted"));
         }
     }
 
-    private String name(Saved saved) {
+    private String name(StoredCluster saved) {
         return saved.name().isEmpty() ? texts.get("welcome.open.unnamed") : saved.name();
     }
 
-    private String nodes(Saved saved) {
+    private String nodeCountText(StoredCluster saved) {
         return texts.get(
-                saved.nodes() == 1 ? "nodes.summary.one" : "nodes.summary",
-                Map.of("count", String.valueOf(saved.nodes())));
+                saved.nodeCount() == 1 ? "nodes.summary.one" : "nodes.summary",
+                Map.of("count", String.valueOf(saved.nodeCount())));
     }
 
-    private static Label wide(double width, Label label) {
+    private static Label withFixedWidth(double width, Label label) {
         label.setMinWidth(width);
         label.setMaxWidth(width);
         return label;
     }
 
-    /** @param names width of the column, in pixels, and of the next */
-    private Node row(Saved saved, double names, double counts) {
+    /**
+     * Creates a cluster's row.
+     *
+     * @param nameWidth the width of the name column, in pixels
+     * @param countWidth the width of the node count column, in pixels
+     */
+    private Node row(StoredCluster saved, double nameWidth, double countWidth) {
         String name = name(saved);
-        String nodes = nodes(saved);
-        Label state = state(saved);
+        String nodes = nodeCountText(saved);
+        Label state = statusLabel(saved);
         String age = texts.get("welcome.open.saved", Map.of("age", age(saved.savedAt())));
         HBox row = new HBox(
                 14,
-                (saved.builtAt().isPresent() ? Icon.CLUSTER : Icon.FILE).picture("h-accent"),
-                wide(names, Words.line(name, "h-strong")),
-                wide(counts, Words.line(nodes, "h-muted")),
+                (saved.builtAt().isPresent() ? Icon.CLUSTER : Icon.FILE).create("h-accent"),
+                withFixedWidth(nameWidth, Labels.singleLine(name, "h-strong")),
+                withFixedWidth(countWidth, Labels.singleLine(nodes, "h-muted")),
                 state,
-                Words.gap(),
-                Words.line(age, "h-muted", "h-small"));
+                Labels.spacer(),
+                Labels.singleLine(age, "h-muted", "h-small"));
         row.setAlignment(Pos.CENTER_LEFT);
         Button button = new Button();
         button.setGraphic(row);
-        Hint.on(button, Ruler.widest(List.of(name), Fonts.STRONG, USUAL) > names ? name : "");
+        LazyTooltip.install(
+                button, TextMetrics.maxWidth(List.of(name), Fonts.STRONG, FONT_SIZE) > nameWidth ? name : "");
         button.setId("open-" + (saved.name().isEmpty() ? "unnamed" : saved.name()));
         button.setAccessibleText(name + ", " + nodes + ", " + state.getText() + ", " + age);
         button.setMaxWidth(Double.MAX_VALUE);
@@ -225,41 +256,45 @@ public final class WelcomePage implements Page {
         return button;
     }
 
-    /** How it was when Hearth last looked, and how long ago that is. */
-    private Label state(Saved saved) {
-        Optional<Instant> begun =
-                Optional.ofNullable(model.begunProperty().get().get(saved.name()));
-        if (begun.isPresent()) {
-            Label state = Words.line(texts.get("welcome.open.begun", Map.of("age", age(begun.get()))), "h-state");
-            state.setGraphic(Icon.PENDING.picture("h-running"));
+    /** Shows the result and age of the last health check. */
+    private Label statusLabel(StoredCluster saved) {
+        Optional<Instant> startedAt =
+                Optional.ofNullable(model.unfinishedBuildsProperty().get().get(saved.name()));
+        if (startedAt.isPresent()) {
+            Label state =
+                    Labels.singleLine(texts.get("welcome.open.begun", Map.of("age", age(startedAt.get()))), "h-state");
+            state.setGraphic(Icon.PENDING.create("h-running"));
             return state;
-        } else if (saved.looked().isEmpty()) {
-            return Words.line(
+        } else if (saved.lastHealthCheck().isEmpty()) {
+            return Labels.singleLine(
                     saved.builtAt()
                             .map(at -> texts.get("welcome.open.built", Map.of("age", age(at))))
                             .orElse(texts.get("welcome.open.draft")),
                     "h-state",
                     "h-muted");
         }
-        LastLook look = saved.looked().get();
-        boolean fewer = look.level() == Health.Level.DEGRADED && look.voting() < look.servers();
-        Label state = Words.line(
+        LastHealthCheck healthCheck = saved.lastHealthCheck().get();
+        boolean membersMissing = healthCheck.level() == ClusterHealth.Level.DEGRADED
+                && healthCheck.healthyMembers() < healthCheck.servers();
+        Label state = Labels.singleLine(
                 texts.get(
                         "welcome.open."
-                                + (fewer ? "voting" : look.level().name().toLowerCase(Locale.ROOT)),
+                                + (membersMissing
+                                        ? "voting"
+                                        : healthCheck.level().name().toLowerCase(Locale.ROOT)),
                         Map.of(
                                 "voting",
-                                String.valueOf(look.voting()),
+                                String.valueOf(healthCheck.healthyMembers()),
                                 "servers",
-                                String.valueOf(look.servers()),
+                                String.valueOf(healthCheck.servers()),
                                 "age",
-                                age(look.at()))),
+                                age(healthCheck.checkedAt()))),
                 "h-state");
-        state.setGraphic(HealthMark.of(look.level()));
+        state.setGraphic(HealthIcon.of(healthCheck.level()));
         return state;
     }
 
     private String age(Instant at) {
-        return Age.of(at, clock.instant(), texts);
+        return RelativeTime.format(at, clock.instant(), texts);
     }
 }

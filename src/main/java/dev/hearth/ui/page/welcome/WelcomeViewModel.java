@@ -4,13 +4,13 @@ package dev.hearth.ui.page.welcome;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.engine.run.Begun;
-import dev.hearth.port.ClusterStore.Saved;
-import dev.hearth.port.PlanFiles;
-import dev.hearth.ui.wizard.Desktop;
+import dev.hearth.engine.state.UnfinishedRuns;
+import dev.hearth.port.ClusterStore.StoredCluster;
+import dev.hearth.port.PlanFileStore;
+import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
-import dev.hearth.ui.wizard.PageLogic;
+import dev.hearth.ui.wizard.PageModel;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,24 +29,28 @@ import javafx.beans.value.ObservableValue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The clusters that there are, and the ways to begin. */
-public final class WelcomeViewModel implements PageLogic {
+/** Lists the saved clusters and offers the ways to start. */
+public final class WelcomeViewModel implements PageModel {
     private static final Logger LOG = LoggerFactory.getLogger(WelcomeViewModel.class);
     private final PageContext context;
-    private final Desktop desktop;
-    private final Runnable practice;
-    private final ReadOnlyObjectWrapper<List<Saved>> recent = new ReadOnlyObjectWrapper<>(List.of());
-    private final ReadOnlyObjectWrapper<Map<String, Instant>> begun = new ReadOnlyObjectWrapper<>(Map.of());
-    private final ReadOnlyObjectWrapper<List<Problem>> unread = new ReadOnlyObjectWrapper<>(List.of());
+    private final DesktopIntegration desktop;
+    private final Runnable practiceLauncher;
+    private final ReadOnlyObjectWrapper<List<StoredCluster>> recent = new ReadOnlyObjectWrapper<>(List.of());
+    private final ReadOnlyObjectWrapper<Map<String, Instant>> unfinishedBuilds = new ReadOnlyObjectWrapper<>(Map.of());
+    private final ReadOnlyObjectWrapper<List<Problem>> unreadable = new ReadOnlyObjectWrapper<>(List.of());
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
-    private final ObjectProperty<Optional<Way>> asked = new SimpleObjectProperty<>(Optional.empty());
-    private Consumer<Opening> begin = opening -> {};
+    private final ObjectProperty<Optional<ImportSource>> importSource = new SimpleObjectProperty<>(Optional.empty());
+    private Consumer<Opening> openHandler = opening -> {};
 
-    /** @param practice opens the practice homelab */
-    public WelcomeViewModel(PageContext context, Desktop desktop, Runnable practice) {
+    /**
+     * Creates the view model.
+     *
+     * @param practiceLauncher opens Practice mode
+     */
+    public WelcomeViewModel(PageContext context, DesktopIntegration desktop, Runnable practiceLauncher) {
         this.context = context;
         this.desktop = desktop;
-        this.practice = practice;
+        this.practiceLauncher = practiceLauncher;
     }
 
     @Override
@@ -64,81 +68,86 @@ public final class WelcomeViewModel implements PageLogic {
         return new SimpleStringProperty(HIDDEN);
     }
 
-    public void onBegin(Consumer<Opening> next) {
-        begin = next;
+    public void onOpen(Consumer<Opening> handler) {
+        openHandler = handler;
     }
 
     /**
-     * What to go on with.
+     * The cluster to open.
      *
-     * @param kept the plan of this cluster that is kept; empty when it is new
-     * @param stage how far the cluster is, as far as this computer knows
+     * @param stored the stored plan of this cluster, or empty if it is new
+     * @param stage how far its build has progressed, as far as this workstation knows
      */
-    public record Opening(ClusterDraft draft, Optional<ClusterDraft> kept, Stage stage) {
-        /** Nothing was done with it yet. */
-        public static Opening fresh(ClusterDraft draft) {
-            return new Opening(draft, Optional.empty(), Stage.PLANNED);
+    public record Opening(ClusterDraft draft, Optional<ClusterDraft> stored, BuildStage stage) {
+        /** Creates an opening for a cluster on which nothing has been done. */
+        public static Opening ofNew(ClusterDraft draft) {
+            return new Opening(draft, Optional.empty(), BuildStage.PLANNED);
         }
     }
 
-    /** How far a cluster is. */
-    public enum Stage {
-        /** Nothing was changed for it yet. */
+    /** How far a cluster's build has progressed. */
+    public enum BuildStage {
+        /** Nothing has been changed yet. */
         PLANNED,
-        /** A run changed something, and none came to its end. */
-        BEGUN,
-        /** It stands. */
+        /** A run made changes, but none has finished. */
+        STARTED,
+        /** The cluster exists. */
         BUILT
     }
 
-    /** A way to a cluster that is not in the list, which has to be asked about first. */
-    public enum Way {
-        /** Other hands made it. */
+    /** A source from which an unlisted cluster can be imported. Each needs a dialog first. */
+    public enum ImportSource {
+        /** An existing cluster not created by Hearth. */
         ADOPTION,
-        /** Another computer did, and there is its recovery kit. */
+        /** The recovery kit of a cluster built on another workstation. */
         KIT;
 
-        /** As in text keys ({@code welcome.open.<id>}) and ids. */
+        /** Returns the ID used in text keys ({@code welcome.open.<id>}) and control IDs. */
         public String id() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** @param hindrance why nothing else is opened; empty when it is */
-    public void hold(Optional<Problem> hindrance) {
-        problems.set(hindrance.stream().toList());
+    /**
+     * Shows or clears a blocker.
+     *
+     * @param blocker why no other cluster can be opened, or empty if one can
+     */
+    public void setBlocker(Optional<Problem> blocker) {
+        problems.set(blocker.stream().toList());
     }
 
-    void ask(Way way) {
+    void requestImport(ImportSource source) {
         problems.set(List.of());
-        asked.set(Optional.of(way));
+        importSource.set(Optional.of(source));
     }
 
-    /** Nothing is asked any more. */
+    /** Closes the import dialog. */
     public void cancel() {
-        asked.set(Optional.empty());
+        importSource.set(Optional.empty());
     }
 
-    /** What is asked about now. */
-    ObservableValue<Optional<Way>> askedProperty() {
-        return asked;
+    /** The source whose import dialog is open, if any. */
+    ObservableValue<Optional<ImportSource>> importSourceProperty() {
+        return importSource;
     }
 
-    /** Reads the list of clusters in the background. */
+    /** Loads the cluster list in the background. */
     @Override
-    public void entered() {
+    public void onEnter() {
         context.background().execute(() -> {
             try {
-                List<Saved> found = context.bench().clusters().list();
-                List<Problem> left = context.bench().clusters().unread().stream()
+                List<StoredCluster> found = context.workbench().clusters().list();
+                List<Problem> warnings = context.workbench().clusters().loadProblems().stream()
                         .map(WelcomeViewModel::warning)
                         .toList();
-                Map<String, Instant> open = new HashMap<>();
-                found.forEach(saved -> begun(saved).ifPresent(since -> open.put(saved.name(), since)));
+                Map<String, Instant> startTimes = new HashMap<>();
+                found.forEach(
+                        saved -> findUnfinishedBuild(saved).ifPresent(since -> startTimes.put(saved.name(), since)));
                 context.ui().execute(() -> {
-                    begun.set(Map.copyOf(open));
+                    unfinishedBuilds.set(Map.copyOf(startTimes));
                     recent.set(List.copyOf(found));
-                    unread.set(left);
+                    unreadable.set(warnings);
                 });
             } catch (ProblemException e) {
                 context.ui().execute(() -> problems.set(List.of(e.problem())));
@@ -146,60 +155,65 @@ public final class WelcomeViewModel implements PageLogic {
         });
     }
 
-    public ReadOnlyObjectProperty<List<Saved>> recentProperty() {
+    public ReadOnlyObjectProperty<List<StoredCluster>> recentProperty() {
         return recent.getReadOnlyProperty();
     }
 
-    /** By the names of those in the list that a run changed something for and none finished: when it began. */
-    public ReadOnlyObjectProperty<Map<String, Instant>> begunProperty() {
-        return begun.getReadOnlyProperty();
+    /**
+     * The start times of unfinished builds, by cluster name. A build is unfinished if a run made changes and none
+     * completed.
+     */
+    public ReadOnlyObjectProperty<Map<String, Instant>> unfinishedBuildsProperty() {
+        return unfinishedBuilds.getReadOnlyProperty();
     }
 
-    /** Reads its journal; one that cannot be read keeps nobody from the cluster. */
-    private Optional<Instant> begun(Saved saved) {
+    /** Reads the cluster's journal. An unreadable journal does not prevent opening the cluster. */
+    private Optional<Instant> findUnfinishedBuild(StoredCluster saved) {
         try {
             return saved.builtAt().isPresent()
                     ? Optional.empty()
-                    : Begun.since(context.bench().past(saved.name()));
+                    : UnfinishedRuns.findStart(context.workbench().history(saved.name()));
         } catch (ProblemException e) {
             LOG.info("whether {} was begun is not known: {}", saved.name(), e.getMessage());
             return Optional.empty();
         }
     }
 
-    private Stage stage(Saved saved) {
-        return saved.builtAt().isPresent() ? Stage.BUILT : begun(saved).isPresent() ? Stage.BEGUN : Stage.PLANNED;
+    private BuildStage stage(StoredCluster saved) {
+        return saved.builtAt().isPresent()
+                ? BuildStage.BUILT
+                : findUnfinishedBuild(saved).isPresent() ? BuildStage.STARTED : BuildStage.PLANNED;
     }
 
-    /** What is kept but could not be read, or is of a newer Hearth; known when the list is. */
-    public ReadOnlyObjectProperty<List<Problem>> unreadProperty() {
-        return unread.getReadOnlyProperty();
+    /** The stored clusters that are unreadable or were written by a newer Hearth. Loaded together with the list. */
+    public ReadOnlyObjectProperty<List<Problem>> unreadableProperty() {
+        return unreadable.getReadOnlyProperty();
     }
 
-    /** It keeps nobody from anything else. */
+    /** Downgrades a problem to a warning, because it does not block anything else. */
     private static Problem warning(Problem problem) {
-        return Problem.warning(problem.code(), problem.args()).detail(problem.detail());
+        return Problem.warning(problem.code(), problem.args()).withDetail(problem.detail());
     }
 
     public void create() {
         problems.set(List.of());
-        begin.accept(Opening.fresh(context.bench().firstDraft()));
+        openHandler.accept(Opening.ofNew(context.workbench().initialDraft()));
     }
 
-    public void practise() {
-        practice.run();
+    public void startPractice() {
+        practiceLauncher.run();
     }
 
-    public void open(Saved saved) {
+    public void open(StoredCluster saved) {
         context.background().execute(() -> {
             try {
-                ClusterDraft draft = context.bench().clusters().load(saved.name());
-                Stage stage = stage(saved);
-                context.ui().execute(() -> begin.accept(new Opening(draft, Optional.of(draft), stage)));
+                ClusterDraft draft = context.workbench().clusters().load(saved.name());
+                BuildStage stage = stage(saved);
+                context.ui().execute(() -> openHandler.accept(new Opening(draft, Optional.of(draft), stage)));
             } catch (ProblemException e) {
                 context.ui().execute(() -> problems.set(List.of(e.problem())));
-                // It is set aside by now, so that the list is another.
-                entered();
+                // The damaged file has been moved aside, so reload the list.
+                onEnter();
             }
         });
     }
@@ -207,19 +221,19 @@ public final class WelcomeViewModel implements PageLogic {
     /** Asks for a plan file and reads it. */
     public void openFile() {
         String title = context.texts().get("welcome.open.file").replace("_", "");
-        desktop.openPlan(title, context.texts().get("welcome.open.kind")).ifPresent(this::openFile);
+        desktop.choosePlanFile(title, context.texts().get("welcome.open.kind")).ifPresent(this::openFile);
     }
 
-    /** Reads a plan file; one with mistakes is not begun with: they are told first. */
+    /** Reads a plan file. If it has errors, they are shown and it is not opened. */
     public void openFile(Path file) {
         context.background().execute(() -> {
             try {
-                PlanFiles.Read read = context.bench().planFiles().read(file);
+                PlanFileStore.ReadResult read = context.workbench().planFiles().read(file);
                 Opening opening = opening(read.draft());
                 context.ui().execute(() -> {
                     problems.set(new ArrayList<>(read.problems()));
                     if (read.problems().isEmpty()) {
-                        begin.accept(opening);
+                        openHandler.accept(opening);
                     }
                 });
             } catch (ProblemException e) {
@@ -229,21 +243,22 @@ public final class WelcomeViewModel implements PageLogic {
     }
 
     /**
-     * The plan of a cluster that is in the list is opened as that one; another plan of the same name has none of its
-     * machines.
+     * Treats the plan as a listed cluster if it has the same name and shares a host with it. Otherwise it is a new
+     * cluster.
      */
     private Opening opening(ClusterDraft draft) throws ProblemException {
-        Optional<Saved> saved = context.bench().clusters().list().stream()
-                .filter(some -> some.name().strip().equals(draft.name().strip()))
+        Optional<StoredCluster> saved = context.workbench().clusters().list().stream()
+                .filter(candidate ->
+                        candidate.name().strip().equals(draft.name().strip()))
                 .findFirst();
         if (saved.isEmpty()) {
-            return Opening.fresh(draft);
+            return Opening.ofNew(draft);
         }
-        ClusterDraft kept = context.bench().clusters().load(saved.get().name());
-        List<String> machines =
-                kept.nodes().stream().map(node -> node.host().strip()).toList();
-        boolean same = draft.nodes().stream()
-                .anyMatch(node -> machines.contains(node.host().strip()));
-        return same ? new Opening(draft, Optional.of(kept), stage(saved.get())) : Opening.fresh(draft);
+        ClusterDraft stored = context.workbench().clusters().load(saved.get().name());
+        List<String> storedHosts =
+                stored.nodes().stream().map(node -> node.host().strip()).toList();
+        boolean sharesHost = draft.nodes().stream()
+                .anyMatch(node -> storedHosts.contains(node.host().strip()));
+        return sharesHost ? new Opening(draft, Optional.of(stored), stage(saved.get())) : Opening.ofNew(draft);
     }
 }

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-/** The first page: a new cluster, one of mine, practice. Its view-model is tested without a toolkit. */
+/**
+ * The Welcome page: create a cluster, open a saved one, or start Practice mode. The view model is tested without a
+ * toolkit.
+ */
 @NullMarked
 package dev.hearth.ui.page.welcome;
 

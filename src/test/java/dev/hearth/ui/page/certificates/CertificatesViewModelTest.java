@@ -6,23 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.net.Ipv4;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.domain.problem.Retry;
+import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.i18n.Texts;
 import dev.hearth.port.DnsApi.DnsZone;
-import dev.hearth.port.DnsRehearsals.Rehearsal;
-import dev.hearth.port.DnsRehearsals.Rehearsed;
-import dev.hearth.port.DnsRehearsals.Sight;
-import dev.hearth.port.NameServers.NameServer;
-import dev.hearth.text.Texts;
+import dev.hearth.port.DnsCredentialTester.Request;
+import dev.hearth.port.DnsCredentialTester.Result;
+import dev.hearth.port.DnsCredentialTester.ServerPropagation;
+import dev.hearth.port.DnsLookup.NameServer;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.kit.FakeWorkbench;
-import dev.hearth.ui.kit.Samples;
-import dev.hearth.ui.page.certificates.RehearsalViewModel.Phase;
+import dev.hearth.ui.page.certificates.DnsCredentialTestViewModel.Phase;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,23 +38,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class CertificatesViewModelTest {
     private static final NameServer FIRST = new NameServer("ns1.example.com", Ipv4.of("192.0.2.1"));
-    private final FakeWorkbench bench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
     private final List<Runnable> background = new ArrayList<>();
-    private final PageContext context =
-            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW);
+    private final PageContext context = new PageContext(
+            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, () -> UiSamples.NOW);
     private final CertificatesViewModel page = new CertificatesViewModel(context);
-    private final List<Rehearsal> rehearsed = new ArrayList<>();
+    private final List<Request> testRequests = new ArrayList<>();
 
     @BeforeEach
     void open() {
-        draft.set(Samples.draft());
-        bench.rehearsals = (rehearsal, watcher) -> {
-            rehearsed.add(rehearsal);
-            watcher.looked(List.of(new Sight(FIRST, null)), Duration.ofSeconds(1));
-            return new Rehearsed(
+        draft.set(UiSamples.draft());
+        workbench.dnsCredentialTests = (request, watcher) -> {
+            testRequests.add(request);
+            watcher.onPoll(List.of(new ServerPropagation(FIRST, null)), Duration.ofSeconds(1));
+            return new Result(
                     new DnsZone("Z1", "example.com"),
-                    List.of(new Sight(FIRST, Duration.ofMillis(3200))),
+                    List.of(new ServerPropagation(FIRST, Duration.ofMillis(3200))),
                     0,
                     null,
                     true);
@@ -65,17 +65,17 @@ class CertificatesViewModelTest {
         page.field(path).textProperty().set(text);
     }
 
-    private void route53() {
+    private void enterRoute53() {
         type("certificates.provider", "route53");
         type("certificates.domain", "home.example.com");
         type("certificates.route53.access-key-id", "AKIAIOSFODNN7EXAMPLE");
         type("certificates.credential", "canary-secret");
     }
 
-    private void work() {
-        List<Runnable> due = List.copyOf(background);
+    private void runBackgroundTasks() {
+        List<Runnable> pending = List.copyOf(background);
         background.clear();
-        due.forEach(Runnable::run);
+        pending.forEach(Runnable::run);
     }
 
     private List<String> problems() {
@@ -85,14 +85,14 @@ class CertificatesViewModelTest {
     }
 
     @Test
-    void withoutADomainThereIsNothingToEnter() {
+    void requiresNoInputWithoutDomain() {
         assertEquals(List.of(), problems());
         assertEquals("home.arpa", page.summary().getValue());
-        assertTrue(page.rehearsal().wanted().isEmpty());
+        assertTrue(page.credentialTest().currentRequest().isEmpty());
     }
 
     @Test
-    void whatIsMissingForAProviderIsNamedAtItsFields() {
+    void reportsMissingProviderInputAtItsFields() {
         type("certificates.provider", "route53");
         assertEquals(
                 List.of(
@@ -105,73 +105,77 @@ class CertificatesViewModelTest {
         assertEquals(
                 Optional.of(ProblemCode.DNS_CREDENTIAL_MISSING),
                 page.field("certificates.credential").problemProperty().get().map(Problem::code));
-        route53();
+        enterRoute53();
         assertEquals(List.of(), problems());
         assertTrue(page.field("certificates.credential").problemProperty().get().isEmpty());
     }
 
     @Test
-    void noProviderGetsTheSecretOfAnother() {
-        route53();
-        assertEquals(Optional.of(Secret.of("canary-secret")), bench.find(SecretRef.dnsCredential()));
+    void keepsSecretsSeparatePerProvider() {
+        enterRoute53();
+        assertEquals(Optional.of(Secret.of("canary-secret")), workbench.find(SecretRef.dnsCredential()));
         type("certificates.provider", "cloudflare");
-        assertEquals(Optional.empty(), bench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), workbench.find(SecretRef.dnsCredential()));
         assertEquals("", page.field("certificates.credential").textProperty().get());
         type("certificates.credential", " canary-token\n");
-        assertEquals(Optional.of(Secret.of("canary-token")), bench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-token")), workbench.find(SecretRef.dnsCredential()));
         type("certificates.provider", "route53");
         assertEquals(
                 "canary-secret",
                 page.field("certificates.credential").textProperty().get());
-        assertEquals(Optional.of(Secret.of("canary-secret")), bench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-secret")), workbench.find(SecretRef.dnsCredential()));
         assertEquals(
                 "AKIAIOSFODNN7EXAMPLE",
                 page.field("certificates.route53.access-key-id").textProperty().get());
         assertFalse(draft.get().toString().contains("canary"));
-        page.forget();
-        assertEquals(Map.of(), bench.secrets);
+        page.reset();
+        assertEquals(Map.of(), workbench.secrets);
     }
 
     @Test
-    void noProviderGetsWhatTheKeychainHasForAnother() {
+    void dropsKeychainSecretWhenProviderChanges() {
         type("certificates.provider", "cloudflare");
         draft.open(draft.get().withName("lab"));
-        bench.put(SecretRef.dnsCredential(), Secret.of("canary-of-cloudflare"));
+        workbench.put(SecretRef.dnsCredential(), Secret.of("canary-of-cloudflare"));
         type("certificates.provider", "digitalocean");
-        assertEquals(Optional.empty(), bench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), workbench.find(SecretRef.dnsCredential()));
         assertTrue(problems().contains("certificates.credential DNS_CREDENTIAL_MISSING"));
     }
 
     @Test
-    void aRehearsalShowsWhatEachServerShowsAndWhatCameOfIt() {
-        route53();
-        page.rehearseOrStop();
-        assertEquals(Phase.RUNNING, page.rehearsal().stateProperty().get().phase());
-        List<List<Sight>> sights = new ArrayList<>();
-        page.rehearsal().stateProperty().addListener((all, was, is) -> sights.add(is.sights()));
-        work();
-        Rehearsal asked = rehearsed.getFirst();
-        assertEquals("home.example.com", asked.domain());
-        assertEquals("letsencrypt.org", asked.authority());
-        assertEquals(new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"), asked.provider());
-        assertFalse(sights.getFirst().getFirst().seen());
-        assertTrue(sights.getLast().getFirst().seen());
-        assertEquals(Phase.SEEN, page.rehearsal().stateProperty().get().phase());
+    void credentialTestReportsNameServerProgressAndResult() {
+        enterRoute53();
+        page.toggleCredentialTest();
+        assertEquals(Phase.RUNNING, page.credentialTest().stateProperty().get().phase());
+        List<List<ServerPropagation>> observations = new ArrayList<>();
+        page.credentialTest()
+                .stateProperty()
+                .addListener((observable, oldValue, newValue) -> observations.add(newValue.observations()));
+        runBackgroundTasks();
+        Request sentRequest = testRequests.getFirst();
+        assertEquals("home.example.com", sentRequest.domain());
+        assertEquals("letsencrypt.org", sentRequest.caaIdentifier());
+        assertEquals(new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"), sentRequest.provider());
+        assertFalse(observations.getFirst().getFirst().isVisible());
+        assertTrue(observations.getLast().getFirst().isVisible());
         assertEquals(
-                Optional.of(Samples.NOW), page.rehearsal().stateProperty().get().at());
-        assertTrue(page.rehearsal().current());
+                Phase.PROPAGATED, page.credentialTest().stateProperty().get().phase());
+        assertEquals(
+                Optional.of(UiSamples.NOW),
+                page.credentialTest().stateProperty().get().finishedAt());
+        assertTrue(page.credentialTest().isResultCurrent());
         type("certificates.credential", "another");
-        assertFalse(page.rehearsal().current());
+        assertFalse(page.credentialTest().isResultCurrent());
     }
 
     @Test
-    void nothingIsHeardOfARehearsalThatWasStopped() {
-        route53();
-        page.rehearseOrStop();
-        page.rehearseOrStop();
-        work();
-        assertEquals(Phase.NOT_RUN, page.rehearsal().stateProperty().get().phase());
-        assertEquals(List.of(), rehearsed);
+    void discardsStoppedCredentialTest() {
+        enterRoute53();
+        page.toggleCredentialTest();
+        page.toggleCredentialTest();
+        runBackgroundTasks();
+        assertEquals(Phase.NOT_RUN, page.credentialTest().stateProperty().get().phase());
+        assertEquals(List.of(), testRequests);
     }
 
     @ParameterizedTest
@@ -188,45 +192,45 @@ class CertificatesViewModelTest {
         "route53, DNS_UNREACHABLE, rehearsal",
         "route53, DNS_CLOCK, rehearsal",
     })
-    void whatARehearsalFoundIsToldAtTheFieldThatMendsIt(String provider, ProblemCode code, String field) {
-        route53();
+    void reportsTestFailureAtRelevantField(String provider, ProblemCode code, String field) {
+        enterRoute53();
         type("certificates.provider", provider);
         type("certificates.credential", "c2VjcmV0");
         type("certificates.rfc2136.server", "ns1.example.com");
         type("certificates.rfc2136.key-name", "hearth");
-        bench.rehearsals = (rehearsal, watcher) -> {
+        workbench.dnsCredentialTests = (request, watcher) -> {
             throw Problem.blocking(code, Map.of()).asException();
         };
-        page.rehearseOrStop();
-        work();
-        assertEquals(Phase.FAILED, page.rehearsal().stateProperty().get().phase());
+        page.toggleCredentialTest();
+        runBackgroundTasks();
+        assertEquals(Phase.FAILED, page.credentialTest().stateProperty().get().phase());
         assertEquals(List.of(field + " " + code), problems());
-        assertTrue(draft.toldProperty().get().stream()
+        assertTrue(draft.reportedProblemsProperty().get().stream()
                 .anyMatch(problem -> problem.field().path().equals(field)));
         type("certificates.domain", "lab.example.com");
         assertEquals(List.of(), problems(), "it is about what stood there before");
     }
 
     @Test
-    void whatAnotherTryMayMendKeepsNobodyHere() {
-        route53();
-        bench.rehearsals = (rehearsal, watcher) -> {
+    void retryableFailureDoesNotBlock() {
+        enterRoute53();
+        workbench.dnsCredentialTests = (request, watcher) -> {
             throw Problem.blocking(ProblemCode.DNS_THROTTLED, Map.of())
-                    .retry(Retry.SOON)
+                    .withRetry(RetryHint.SOON)
                     .asException();
         };
-        page.rehearseOrStop();
-        work();
-        assertFalse(page.problems().getValue().getFirst().blocks());
+        page.toggleCredentialTest();
+        runBackgroundTasks();
+        assertFalse(page.problems().getValue().getFirst().isBlocking());
     }
 
     @Test
-    void theControlPlaneAloneNeedsNoneOfThisAndKeepsIt() {
+    void controlPlaneScopeIgnoresButKeepsInput() {
         type("certificates.provider", "route53");
         type("certificates.domain", "home.example.com");
         type("scope", "control-plane");
         assertEquals(List.of(), problems());
-        assertFalse(page.platform());
+        assertFalse(page.isPlatformEnabled());
         type("scope", "platform");
         assertEquals(
                 "home.example.com",
@@ -235,7 +239,7 @@ class CertificatesViewModelTest {
     }
 
     @Test
-    void servicesComeAndGoWithTheirOwnProblems() {
+    void problemsFollowServicesAcrossAddAndRemove() {
         page.services().add();
         page.services().add();
         page.services().row(0).name().textProperty().set("nas");
@@ -253,24 +257,28 @@ class CertificatesViewModelTest {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Provider.class, names = "PRIVATE_CA", mode = EnumSource.Mode.EXCLUDE)
-    void everyProviderSaysWhereAndWithWhichRightsACredentialIsMade(Provider provider) {
+    @EnumSource(value = DnsProviderOption.class, names = "PRIVATE_CA", mode = EnumSource.Mode.EXCLUDE)
+    void everyProviderHasCredentialUrlAndPermissions(DnsProviderOption provider) {
         type("certificates.provider", provider.id());
-        assertTrue(provider.page().startsWith("https://"));
-        assertFalse(provider.permission(page.certificates()).isBlank());
+        assertTrue(provider.credentialUrl().startsWith("https://"));
+        assertFalse(provider.minimumPermissions(page.certificates()).isBlank());
     }
 
     @Test
-    void thePolicyIsForOneZoneOnceItIsKnown() {
-        assertTrue(Provider.ROUTE53.permission(page.certificates()).contains("route53:ListHostedZonesByName"));
+    void restrictsRoute53PolicyToKnownZone() {
+        assertTrue(DnsProviderOption.ROUTE53
+                .minimumPermissions(page.certificates())
+                .contains("route53:ListHostedZonesByName"));
         type("certificates.route53.zone", "Z0123456789ABC");
-        String policy = Provider.ROUTE53.permission(page.certificates());
+        String policy = DnsProviderOption.ROUTE53.minimumPermissions(page.certificates());
         assertTrue(policy.contains("\"arn:aws:route53:::hostedzone/Z0123456789ABC\""));
         assertFalse(policy.contains("ListHostedZonesByName"));
         assertFalse(policy.contains("hostedzone/*"));
         type("certificates.route53.zone", "Z1\", \"*");
         assertFalse(
-                Provider.ROUTE53.permission(page.certificates()).contains("Z1"),
+                DnsProviderOption.ROUTE53
+                        .minimumPermissions(page.certificates())
+                        .contains("Z1"),
                 "what is no zone is not pasted into JSON");
     }
 }

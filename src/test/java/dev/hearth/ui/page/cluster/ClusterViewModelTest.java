@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.Health;
-import dev.hearth.domain.cluster.LastLook;
-import dev.hearth.domain.problem.Field;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
-import dev.hearth.engine.run.Event;
-import dev.hearth.engine.run.StepStatus;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.StepStatus;
 import dev.hearth.ui.wizard.PageId;
 import java.time.Duration;
 import java.util.List;
@@ -21,14 +21,14 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ClusterViewModelTest {
-    private final Played played = new Played(3);
-    private final ClusterViewModel model = played.page(0.5);
+    private final FakeMonitoredCluster fake = new FakeMonitoredCluster(3);
+    private final ClusterViewModel model = fake.createViewModel(0.5);
 
     private StepStatus status(String id) {
-        return model.outlookProperty()
+        return model.statusProperty()
                 .getValue()
                 .orElseThrow()
-                .step(played.ordinal(id))
+                .step(fake.ordinal(id))
                 .status();
     }
 
@@ -37,26 +37,26 @@ class ClusterViewModelTest {
     }
 
     @Test
-    void looksWhenItIsOpenedAndAgainAfterAWhile() {
-        model.entered();
-        assertTrue(model.looksProperty().getValue());
-        played.finds(Map.of());
-        assertFalse(model.looksProperty().getValue());
+    void refreshesOnEntryAndPeriodically() {
+        model.onEnter();
+        assertTrue(model.refreshingProperty().getValue());
+        fake.completeDryRun(Map.of());
+        assertFalse(model.refreshingProperty().getValue());
         assertEquals(StepStatus.SATISFIED, status("cluster/vip"));
-        assertEquals(played.now, model.lookedAtProperty().getValue().orElseThrow());
-        assertEquals(1, played.asks, "what works is asked after a look");
-        assertEquals(List.of(Duration.ofSeconds(30)), played.waits);
-        played.timePasses(Duration.ofSeconds(30));
-        assertEquals(2, played.looks.size());
-        assertEquals(1, played.plans, "the same plan is looked at again");
-        played.finds(Map.of());
-        played.brings("v99.0.0");
-        model.outdate();
-        model.look();
-        assertEquals(2, played.plans, "an upgrade has changed what is planned");
+        assertEquals(fake.now, model.refreshedAtProperty().getValue().orElseThrow());
+        assertEquals(1, fake.healthCheckCount, "what works is asked after a look");
+        assertEquals(List.of(Duration.ofSeconds(30)), fake.delays);
+        fake.advanceTime(Duration.ofSeconds(30));
+        assertEquals(2, fake.dryRunListeners.size());
+        assertEquals(1, fake.planCount, "the same plan is looked at again");
+        fake.completeDryRun(Map.of());
+        fake.setNewestKubeVip("v99.0.0");
+        model.invalidatePlan();
+        model.refresh();
+        assertEquals(2, fake.planCount, "an upgrade has changed what is planned");
         assertEquals(
                 "v99.0.0",
-                model.outlookProperty()
+                model.statusProperty()
                         .getValue()
                         .orElseThrow()
                         .prepared()
@@ -66,161 +66,163 @@ class ClusterViewModelTest {
     }
 
     @Test
-    void looksOfSeveralDesksFallApart() {
-        for (double dice : new double[] {0, 1}) {
-            Played other = new Played(1);
-            ClusterViewModel page = other.page(dice);
-            page.entered();
-            other.finds(Map.of());
-            assertEquals(List.of(Duration.ofSeconds(dice == 0 ? 24 : 36)), other.waits);
+    void addsJitterToRefreshInterval() {
+        for (double random : new double[] {0, 1}) {
+            FakeMonitoredCluster other = new FakeMonitoredCluster(1);
+            ClusterViewModel page = other.createViewModel(random);
+            page.onEnter();
+            other.completeDryRun(Map.of());
+            assertEquals(List.of(Duration.ofSeconds(random == 0 ? 24 : 36)), other.delays);
         }
     }
 
     @Test
-    void aStepKeepsWhatWasFoundUntilItIsLookedAtAgain() {
-        model.entered();
-        played.finds(Map.of());
-        played.timePasses(Duration.ofSeconds(30));
-        played.tell(new Event.RunStarted(played.prepared.plan().fingerprint(), Event.Mode.DRY_RUN, played.ids()));
-        played.tell(new Event.StepProbing(StepId.of("cluster/vip")));
+    void keepsStepResultUntilProbedAgain() {
+        model.onEnter();
+        fake.completeDryRun(Map.of());
+        fake.advanceTime(Duration.ofSeconds(30));
+        fake.emit(new RunEvent.RunStarted(fake.prepared.plan().fingerprint(), RunEvent.Mode.DRY_RUN, fake.stepIds()));
+        fake.emit(new RunEvent.StepProbing(StepId.of("cluster/vip")));
         assertEquals(StepStatus.SATISFIED, status("cluster/vip"));
-        played.tell(Played.drifted("node2/config", "node2"));
+        fake.emit(FakeMonitoredCluster.drifted("node2/config", "node2"));
         assertEquals(StepStatus.NEEDED, status("node2/config"));
     }
 
     @Test
-    void nothingIsAskedWhileNobodySeesIt() {
-        model.entered();
-        assertEquals(1, played.watchers.size());
-        model.hide(true);
-        assertEquals(List.of(Event.Cancel.NOW), played.cancels);
-        assertEquals(List.of(), played.watchers);
-        model.hide(false);
-        assertEquals(2, played.looks.size());
-        played.finds(Map.of());
-        model.left();
-        assertEquals(List.of(), played.later);
-        assertEquals(List.of(), played.watchers);
-        model.hide(true);
-        model.hide(false);
-        assertEquals(2, played.looks.size(), "another page is shown");
+    void stopsMonitoringWhileHidden() {
+        model.onEnter();
+        assertEquals(1, fake.watchers.size());
+        model.setHidden(true);
+        assertEquals(List.of(RunEvent.CancelMode.NOW), fake.cancels);
+        assertEquals(List.of(), fake.watchers);
+        model.setHidden(false);
+        assertEquals(2, fake.dryRunListeners.size());
+        fake.completeDryRun(Map.of());
+        model.onLeave();
+        assertEquals(List.of(), fake.scheduled);
+        assertEquals(List.of(), fake.watchers);
+        model.setHidden(true);
+        model.setHidden(false);
+        assertEquals(2, fake.dryRunListeners.size(), "another page is shown");
     }
 
     @Test
-    void aNodeThatGoesTurnsAtOnceAndComesBackByItself() {
-        model.entered();
-        played.finds(Map.of());
-        played.says("True", "True", "True");
-        assertEquals(1, played.looks.size());
-        played.says("True", "Unknown", "True");
+    void reflectsNodeFailureAndRecoveryImmediately() {
+        model.onEnter();
+        fake.completeDryRun(Map.of());
+        fake.reportNodes("True", "True", "True");
+        assertEquals(1, fake.dryRunListeners.size());
+        fake.reportNodes("True", "Unknown", "True");
         assertEquals(StepStatus.FAILED, status("node2/join-server"));
         assertEquals(StepStatus.SATISFIED, status("node3/join-server"));
         assertEquals(List.of(ProblemCode.NODE_AWAY), problems());
         assertEquals(
                 2,
-                model.healthProperty().getValue().orElseThrow().voting(),
+                model.healthProperty().getValue().orElseThrow().healthyMembers(),
                 "whatever a look that asked before has counted");
         assertEquals(
-                Set.of("node2"), model.healthProperty().getValue().orElseThrow().away());
+                Set.of("node2"), model.healthProperty().getValue().orElseThrow().notReadyNodes());
         assertEquals(
-                played.ordinal("node2/join-server"),
+                fake.ordinal("node2/join-server"),
                 model.selectedProperty().get(),
                 "it is shown to whoever has not chosen a step");
-        assertEquals(2, played.looks.size(), "and it is looked at what came of it");
-        assertTrue(model.looksProperty().getValue(), "which is said at once");
-        played.finds(Map.of());
+        assertEquals(2, fake.dryRunListeners.size(), "and it is looked at what came of it");
+        assertTrue(model.refreshingProperty().getValue(), "which is said at once");
+        fake.completeDryRun(Map.of());
         assertEquals(
                 StepStatus.FAILED, status("node2/join-server"), "the API knows better than a look that asked before");
-        played.says("True", "True", "True");
+        fake.reportNodes("True", "True", "True");
         assertEquals(StepStatus.SATISFIED, status("node2/join-server"));
         assertEquals(List.of(), problems());
         assertEquals(-1, model.selectedProperty().get());
-        assertEquals(3, model.healthProperty().getValue().orElseThrow().voting());
-        assertEquals(3, played.looks.size());
+        assertEquals(3, model.healthProperty().getValue().orElseThrow().healthyMembers());
+        assertEquals(3, fake.dryRunListeners.size());
     }
 
     @Test
-    void howItWasFoundIsRememberedForTheListOfClusters() {
-        model.entered();
-        played.says("True", "True", "True");
-        played.says("True", "Unknown", "True");
-        assertEquals(List.of(), played.remembered, "no look has ended");
-        played.says("True", "True", "True");
-        played.finds(Map.of());
-        assertEquals(List.of(new LastLook(played.now, Health.Level.HEALTHY, 3, 3)), played.remembered);
-        played.timePasses(Duration.ofSeconds(30));
-        played.finds(Map.of("node2/config", Played.drifted("node2/config", "node2")));
-        assertEquals(new LastLook(played.now, Health.Level.DEGRADED, 3, 3), played.remembered.getLast());
-        played.says("True", "Unknown", "True");
-        assertEquals(new LastLook(played.now, Health.Level.DEGRADED, 2, 3), played.remembered.getLast());
+    void savesHealthForClusterList() {
+        model.onEnter();
+        fake.reportNodes("True", "True", "True");
+        fake.reportNodes("True", "Unknown", "True");
+        assertEquals(List.of(), fake.savedHealthChecks, "no look has ended");
+        fake.reportNodes("True", "True", "True");
+        fake.completeDryRun(Map.of());
+        assertEquals(List.of(new LastHealthCheck(fake.now, ClusterHealth.Level.HEALTHY, 3, 3)), fake.savedHealthChecks);
+        fake.advanceTime(Duration.ofSeconds(30));
+        fake.completeDryRun(Map.of("node2/config", FakeMonitoredCluster.drifted("node2/config", "node2")));
+        assertEquals(
+                new LastHealthCheck(fake.now, ClusterHealth.Level.DEGRADED, 3, 3), fake.savedHealthChecks.getLast());
+        fake.reportNodes("True", "Unknown", "True");
+        assertEquals(
+                new LastHealthCheck(fake.now, ClusterHealth.Level.DEGRADED, 2, 3), fake.savedHealthChecks.getLast());
     }
 
     @Test
-    void anApiThatFallsSilentIsSaidAtTheSharedAddress() {
-        model.entered();
-        played.finds(Map.of());
-        played.says("True", "True", "True");
-        played.silent(Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200")));
+    void reportsUnreachableApiServerAtVipStep() {
+        model.onEnter();
+        fake.completeDryRun(Map.of());
+        fake.reportNodes("True", "True", "True");
+        fake.reportApiError(Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200")));
         assertEquals(StepStatus.FAILED, status("cluster/vip"));
         assertEquals(List.of(ProblemCode.API_UNREACHABLE), problems());
         assertEquals(StepStatus.SATISFIED, status("node2/join-server"));
     }
 
     @Test
-    void whatWasSkippedIsOpenAgainOnceItsReasonIsGone() {
-        model.entered();
+    void resetsSkippedStepWhenCauseIsResolved() {
+        model.onEnter();
         Problem missing =
                 Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth"));
-        played.finds(Map.of(
+        fake.completeDryRun(Map.of(
                 "node1/connect",
-                Played.fails("node1/connect", missing),
+                FakeMonitoredCluster.failed("node1/connect", missing),
                 "node1/config",
-                Played.skips("node1/config", "node1/connect")));
-        played.timePasses(Duration.ofSeconds(30));
-        played.tell(new Event.RunStarted(played.prepared.plan().fingerprint(), Event.Mode.DRY_RUN, played.ids()));
-        played.tell(new Event.StepProbing(StepId.of("node1/connect")));
-        played.tell(new Event.StepSatisfied(StepId.of("node1/connect"), "ssh"));
+                FakeMonitoredCluster.skipped("node1/config", "node1/connect")));
+        fake.advanceTime(Duration.ofSeconds(30));
+        fake.emit(new RunEvent.RunStarted(fake.prepared.plan().fingerprint(), RunEvent.Mode.DRY_RUN, fake.stepIds()));
+        fake.emit(new RunEvent.StepProbing(StepId.of("node1/connect")));
+        fake.emit(new RunEvent.StepSatisfied(StepId.of("node1/connect"), "ssh"));
         assertEquals(StepStatus.WAITING, status("node1/config"));
-        assertTrue(model.outlookProperty().getValue().orElseThrow().asPlanned());
+        assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
     }
 
-    /** On a computer that has no kubeconfig yet it comes from a server, and nobody has said how to get in. */
+    /** A workstation without a kubeconfig fetches it from a server, for which no credentials have been entered yet. */
     @Test
-    void anApiThatTakesAPasswordFirstIsNotSilent() {
-        model.entered();
-        played.finds(Map.of());
-        played.silent(Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11")));
+    void doesNotReportApiServerUnreachableWhenPasswordIsMissing() {
+        model.onEnter();
+        fake.completeDryRun(Map.of());
+        fake.reportApiError(Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11")));
         assertEquals(List.of(), problems());
         assertEquals(StepStatus.SATISFIED, status("cluster/vip"));
-        assertTrue(model.outlookProperty().getValue().orElseThrow().asPlanned());
+        assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
     }
 
     @Test
-    void aSecretThatIsNotThereIsAskedForAndNothingIsRed() {
-        model.entered();
+    void promptsForMissingSecretWithoutFailingSteps() {
+        model.onEnter();
         Problem missing =
                 Problem.blocking(ProblemCode.SSH_PASSWORD_MISSING, Map.of("host", "192.168.5.11", "user", "hearth"));
-        played.finds(Map.of(
+        fake.completeDryRun(Map.of(
                 "node1/connect",
-                Played.fails("node1/connect", missing),
+                FakeMonitoredCluster.failed("node1/connect", missing),
                 "node1/config",
-                Played.skips("node1/config", "node1/connect"),
+                FakeMonitoredCluster.skipped("node1/config", "node1/connect"),
                 "cluster/vip",
-                Played.skips("cluster/vip", "node1/connect"),
+                FakeMonitoredCluster.skipped("cluster/vip", "node1/connect"),
                 "node1/ready",
-                Played.skips("node1/ready", "node1/connect"),
+                FakeMonitoredCluster.skipped("node1/ready", "node1/connect"),
                 "node2/install",
-                new Event.StepUnknown(StepId.of("node2/install"), "token", List.of())));
+                new RunEvent.StepUnknown(StepId.of("node2/install"), "token", List.of())));
         assertEquals(List.of(), problems());
         assertEquals(
-                List.of(new Asked(PageId.NODES, Field.of("ssh.password"), List.of("node1"))),
-                model.askedProperty().getValue());
+                List.of(new SecretPrompt(PageId.NODES, FieldPath.of("ssh.password"), List.of("node1"))),
+                model.secretPromptsProperty().getValue());
         assertEquals(
                 List.of(StepStatus.WAITING, StepStatus.WAITING, StepStatus.WAITING),
                 List.of(status("node1/connect"), status("node1/config"), status("node2/install")));
-        played.says("True", "True", "True");
-        model.select(played.ordinal("node1/connect"));
-        assertEquals("Not seen", model.words().status(status("node1/connect")));
+        fake.reportNodes("True", "True", "True");
+        model.select(fake.ordinal("node1/connect"));
+        assertEquals("Not seen", model.labels().status(status("node1/connect")));
         assertEquals(
                 "asked",
                 model.detailProperty()
@@ -233,82 +235,82 @@ class ClusterViewModelTest {
                 List.of(StepStatus.SATISFIED, StepStatus.SATISFIED),
                 List.of(status("cluster/vip"), status("node1/ready")),
                 "the API tells that much");
-        assertTrue(model.outlookProperty().getValue().orElseThrow().asPlanned());
+        assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
     }
 
-    /** Every half minute would lock the account (pam_faillock). */
+    /** Retrying every 30 seconds would lock the account (pam_faillock). */
     @Test
-    void aPasswordThatIsWrongIsAskedForAndTriedAgainOnlyWhenSomebodyWantsIt() {
-        model.entered();
+    void retriesWrongPasswordOnlyOnManualRefresh() {
+        model.onEnter();
         Problem wrong =
                 Problem.blocking(ProblemCode.SUDO_PASSWORD_WRONG, Map.of("host", "192.168.5.12", "user", "hearth"));
-        Problem shut = Problem.blocking(
+        Problem authFailed = Problem.blocking(
                 ProblemCode.SSH_AUTH_FAILED,
                 Map.of("host", "192.168.5.13", "user", "hearth", "tried", "publickey", "offered", "publickey"));
-        played.finds(Map.of(
+        fake.completeDryRun(Map.of(
                 "node2/facts",
-                Played.fails("node2/facts", wrong),
+                FakeMonitoredCluster.failed("node2/facts", wrong),
                 "node3/connect",
-                Played.fails("node3/connect", shut)));
+                FakeMonitoredCluster.failed("node3/connect", authFailed)));
         assertEquals(List.of(ProblemCode.SUDO_PASSWORD_WRONG, ProblemCode.SSH_AUTH_FAILED), problems());
         assertEquals(
-                List.of(new Asked(PageId.NODES, Field.of("ssh.sudo-password"), List.of("node2"))),
-                model.askedProperty().getValue());
-        played.timePasses(Duration.ofSeconds(30));
-        assertEquals(List.of(false, false), played.hosts.attended);
-        model.lookAgain();
-        assertEquals(3, played.looks.size(), "the one that went on tried nothing");
-        model.left();
-        assertEquals(List.of(false, false, true, true), played.hosts.attended);
+                List.of(new SecretPrompt(PageId.NODES, FieldPath.of("ssh.sudo-password"), List.of("node2"))),
+                model.secretPromptsProperty().getValue());
+        fake.advanceTime(Duration.ofSeconds(30));
+        assertEquals(List.of(false, false), fake.hosts.attendedCalls);
+        model.refreshManually();
+        assertEquals(3, fake.dryRunListeners.size(), "the one that went on tried nothing");
+        model.onLeave();
+        assertEquals(List.of(false, false, true, true), fake.hosts.attendedCalls);
     }
 
-    /** A look at where the cluster stands, when nothing of any node was seen, finds none: that is no news. */
+    /** If no node could be probed, cluster detection finds no cluster. That is not a real failure. */
     @Test
-    void aStepThatSawNothingForWantOfASecretIsNotRedUnlessOneNodeWasSeen() {
-        model.entered();
+    void ignoresDependentFailureUnlessOneNodeWasProbed() {
+        model.onEnter();
         Problem missing = Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.5.11"));
-        Map<String, Event> found = new java.util.HashMap<>(Map.of(
+        Map<String, RunEvent> results = new java.util.HashMap<>(Map.of(
                 "desktop/download-k3s",
-                Played.fails(
+                FakeMonitoredCluster.failed(
                         "desktop/download-k3s",
                         Problem.blocking(ProblemCode.CLUSTER_NOT_FOUND, Map.of("node", "node1")))));
         List.of("node1", "node2", "node3")
-                .forEach(node -> found.put(node + "/facts", Played.fails(node + "/facts", missing)));
-        found.put("node1/upload-k3s", Played.skips("node1/upload-k3s", "desktop/download-k3s"));
-        played.finds(found);
+                .forEach(node -> results.put(node + "/facts", FakeMonitoredCluster.failed(node + "/facts", missing)));
+        results.put("node1/upload-k3s", FakeMonitoredCluster.skipped("node1/upload-k3s", "desktop/download-k3s"));
+        fake.completeDryRun(results);
         assertEquals(List.of(), problems());
         assertEquals(
                 List.of(StepStatus.WAITING, StepStatus.WAITING),
                 List.of(status("desktop/download-k3s"), status("node1/upload-k3s")));
-        assertTrue(model.outlookProperty().getValue().orElseThrow().asPlanned());
+        assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
 
-        played.timePasses(Duration.ofSeconds(30));
-        found.remove("node2/facts");
-        played.finds(found);
+        fake.advanceTime(Duration.ofSeconds(30));
+        results.remove("node2/facts");
+        fake.completeDryRun(results);
         assertEquals(List.of(ProblemCode.CLUSTER_NOT_FOUND), problems());
     }
 
     @Test
-    void whatIsNotAsPlannedIsListed() {
-        model.entered();
-        played.finds(Map.of("node2/config", Played.drifted("node2/config", "node2")));
-        assertEquals(1, model.dryProperty().getValue().count());
-        assertFalse(model.outlookProperty().getValue().orElseThrow().asPlanned());
-        played.timePasses(Duration.ofSeconds(30));
-        assertEquals(1, model.dryProperty().getValue().count(), "until the next look has ended");
-        played.finds(Map.of());
-        assertEquals(0, model.dryProperty().getValue().count());
+    void listsDrift() {
+        model.onEnter();
+        fake.completeDryRun(Map.of("node2/config", FakeMonitoredCluster.drifted("node2/config", "node2")));
+        assertEquals(1, model.dryRunProperty().getValue().count());
+        assertFalse(model.statusProperty().getValue().orElseThrow().isInSync());
+        fake.advanceTime(Duration.ofSeconds(30));
+        assertEquals(1, model.dryRunProperty().getValue().count(), "until the next look has ended");
+        fake.completeDryRun(Map.of());
+        assertEquals(0, model.dryRunProperty().getValue().count());
     }
 
     @Test
-    void whyThereIsNoPlanIsSaidAndTriedAgain() {
-        played.noPlan = java.util.Optional.of(
+    void reportsPlanningFailureAndRetries() {
+        fake.failure = java.util.Optional.of(
                 Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
-        model.entered();
+        model.onEnter();
         assertEquals(List.of(ProblemCode.MIRROR_UNREACHABLE), problems());
-        played.noPlan = java.util.Optional.empty();
-        played.timePasses(Duration.ofSeconds(30));
-        played.finds(Map.of());
+        fake.failure = java.util.Optional.empty();
+        fake.advanceTime(Duration.ofSeconds(30));
+        fake.completeDryRun(Map.of());
         assertEquals(List.of(), problems());
     }
 }

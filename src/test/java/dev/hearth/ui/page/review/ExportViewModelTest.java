@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.app.PracticeWorkbench;
+import dev.hearth.bootstrap.PracticeWorkbench;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.text.Texts;
+import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Files;
@@ -27,53 +27,54 @@ class ExportViewModelTest {
     @TempDir
     Path folder;
 
-    private final PracticeWorkbench bench = PracticeWorkbench.begin();
-    private final ClusterDraft first =
-            bench.firstDraft().withPlatform(bench.firstDraft().platform().withScope("control-plane"));
-    private final DraftModel draft = new DraftModel(bench::check, first);
+    private final PracticeWorkbench workbench = PracticeWorkbench.create();
+    private final ClusterDraft initialDraft = workbench
+            .initialDraft()
+            .withPlatform(workbench.initialDraft().platform().withScope("control-plane"));
+    private final DraftModel draft = new DraftModel(workbench::check, initialDraft);
     private final ExportViewModel model = new ExportViewModel(new PageContext(
-            bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, InstantSource.system()));
+            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, InstantSource.system()));
 
     @AfterEach
     void close() {
-        bench.close();
+        workbench.close();
     }
 
     @Test
-    void thePlanIsWrittenByTheSameHandAsElsewhere() throws Exception {
-        Path file = folder.resolve(model.name(ExportViewModel.PLAN));
+    void exportedPlanRoundTrips() throws Exception {
+        Path file = folder.resolve(model.fileName(ExportViewModel.PLAN_EXTENSION));
         model.savePlan(file);
-        assertEquals(Optional.of(file), model.stateProperty().getValue().answer());
+        assertEquals(Optional.of(file), model.stateProperty().getValue().value());
         assertEquals("practice.hearth.yaml", file.getFileName().toString());
-        assertEquals(first, bench.planFiles().read(file).draft());
+        assertEquals(initialDraft, workbench.planFiles().read(file).draft());
     }
 
     @Test
-    void theScriptIsWrittenWhereItsOwnerSaysAndMayBeRun() throws Exception {
-        Path file = folder.resolve(model.name(ExportViewModel.SCRIPT));
+    void writesExecutableScript() throws Exception {
+        Path file = folder.resolve(model.fileName(ExportViewModel.SCRIPT_EXTENSION));
         model.saveScript(file);
-        assertEquals(Optional.of(file), model.stateProperty().getValue().answer());
+        assertEquals(Optional.of(file), model.stateProperty().getValue().value());
         assertTrue(Files.readString(file).startsWith("#!/usr/bin/env bash\n"));
         assertTrue(Files.isExecutable(file));
     }
 
     @Test
-    void theScriptIsShownAsItWouldBeWritten() throws Exception {
+    void previewMatchesExportedScript() throws Exception {
         Path file = folder.resolve("practice.sh");
         model.saveScript(file);
-        model.show();
+        model.showScript();
         assertEquals(
                 Optional.of(Files.readAllLines(file)),
-                model.scriptProperty().getValue().answer());
-        draft.edit(now -> now.withName("other"));
-        assertEquals(Optional.empty(), model.scriptProperty().getValue().answer(), "it was of another plan");
-        draft.edit(now -> now.withName(""));
-        model.show();
-        assertFalse(model.scriptProperty().getValue().asking());
+                model.scriptProperty().getValue().value());
+        draft.edit(current -> current.withName("other"));
+        assertEquals(Optional.empty(), model.scriptProperty().getValue().value(), "it was of another plan");
+        draft.edit(current -> current.withName(""));
+        model.showScript();
+        assertFalse(model.scriptProperty().getValue().loading());
     }
 
     @Test
-    void wordsAreFoundRoundAndRound() {
+    void searchWrapsAround() {
         List<String> lines = List.of("one", "Install k3s", "two", "install K3S");
         assertEquals(
                 List.of(1, 3, 1),
@@ -86,7 +87,7 @@ class ExportViewModelTest {
     }
 
     @Test
-    void aPlaceThatCannotBeWrittenIsAProblem() throws Exception {
+    void reportsUnwritablePath() throws Exception {
         Path file = Files.createFile(folder.resolve("file")).resolve("practice.sh");
         model.saveScript(file);
         assertEquals(
@@ -99,12 +100,12 @@ class ExportViewModelTest {
     }
 
     @Test
-    void aPlanThatIsNotSoundMakesNoScript() {
-        assertTrue(model.possible().getValue());
-        draft.edit(now -> now.withName(""));
-        assertFalse(model.possible().getValue());
+    void doesNotExportScriptForInvalidPlan() {
+        assertTrue(model.canExportScriptProperty().getValue());
+        draft.edit(current -> current.withName(""));
+        assertFalse(model.canExportScriptProperty().getValue());
         model.saveScript(folder.resolve("none.sh"));
         assertFalse(Files.exists(folder.resolve("none.sh")));
-        assertEquals("cluster.hearth.yaml", model.name(ExportViewModel.PLAN));
+        assertEquals("cluster.hearth.yaml", model.fileName(ExportViewModel.PLAN_EXTENSION));
     }
 }

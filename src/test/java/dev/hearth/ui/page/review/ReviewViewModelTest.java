@@ -6,17 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.Decisions;
+import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.Severity;
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.engine.run.RunState;
-import dev.hearth.text.Texts;
-import dev.hearth.ui.changes.ChangeFilter;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.kit.FakeWorkbench;
-import dev.hearth.ui.kit.Samples;
+import dev.hearth.ui.dryrun.ChangeFilter;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,21 +26,27 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What Review counts and holds back, as plain values: no toolkit, no thread. */
+/** Tests what the review counts and blocks, without a toolkit or threads. */
 class ReviewViewModelTest {
-    private final FakeWorkbench bench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
-    private final ReviewViewModel review = new ReviewViewModel(
-            new PageContext(bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, Runnable::run, () -> Samples.NOW));
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final ReviewViewModel review = new ReviewViewModel(new PageContext(
+            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
 
     @Test
-    void aMachineThatMayRestartHoldsTheBuildBeforeItWasLookedAt() {
+    void possibleRebootBlocksBuildDuringDryRun() {
         List<Runnable> background = new ArrayList<>();
         ReviewViewModel slow = new ReviewViewModel(new PageContext(
-                bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW));
-        draft.set(Samples.draft().withDecisions(new Decisions(Set.of(), Set.of("node2/os.cgroup", "node3/time.sync"))));
-        slow.entered();
-        assertEquals(ReviewViewModel.Phase.LOOKING, slow.stateProperty().get().phase());
+                workbench,
+                draft,
+                Texts.forLocale(Locale.ENGLISH),
+                Runnable::run,
+                background::add,
+                () -> UiSamples.NOW));
+        draft.set(UiSamples.draft()
+                .withDecisions(new PreflightDecisions(Set.of(), Set.of("node2/os.cgroup", "node3/time.sync"))));
+        slow.onEnter();
+        assertEquals(ReviewViewModel.Phase.RUNNING, slow.stateProperty().get().phase());
         assertEquals(
                 List.of("node2"),
                 slow.problems().getValue().stream()
@@ -50,62 +56,67 @@ class ReviewViewModelTest {
         while (!background.isEmpty()) {
             background.removeFirst().run();
         }
-        assertEquals(List.of(), slow.restarts(), "it was right already");
+        assertEquals(List.of(), slow.nodesToReboot(), "it was right already");
     }
 
     @Test
-    void whatHoldsTheBuildStandsAboveWhatWarns() {
-        bench.planProblem =
+    void sortsBlockingProblemsBeforeWarnings() {
+        workbench.planProblem =
                 Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
-        draft.set(Samples.draft().withNodes(Samples.draft().nodes().subList(0, 2)));
-        review.entered();
-        List<Severity> weights =
+        draft.set(UiSamples.draft().withNodes(UiSamples.draft().nodes().subList(0, 2)));
+        review.onEnter();
+        List<Severity> severities =
                 review.problems().getValue().stream().map(Problem::severity).toList();
-        assertEquals(weights.stream().sorted().toList(), weights);
-        assertEquals(Set.of(Severity.BLOCKING, Severity.SHOULD_FIX), Set.copyOf(weights));
+        assertEquals(severities.stream().sorted().toList(), severities);
+        assertEquals(Set.of(Severity.BLOCKING, Severity.SHOULD_FIX), Set.copyOf(severities));
     }
 
     @Test
-    void changesAreCountedUntilTheyAreMadeOrAnotherClusterIsOpened() {
-        for (Runnable over : List.<Runnable>of(
-                () -> draft.ranProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true)))),
-                () -> draft.open(Samples.draft().withName("lab")))) {
-            draft.set(Samples.draft());
-            review.entered();
+    void resetsChangesAfterRunOrClusterSwitch() {
+        for (Runnable invalidation : List.<Runnable>of(
+                () -> draft.lastRunProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true)))),
+                () -> draft.open(UiSamples.draft().withName("lab")))) {
+            draft.set(UiSamples.draft());
+            review.onEnter();
             assertFalse(review.summary().getValue().isEmpty());
             review.filterProperty().set(new ChangeFilter("node3", "", ""));
-            over.run();
+            invalidation.run();
             assertEquals("", review.summary().getValue());
-            assertTrue(review.filterProperty().get().isAll(), "the next plan may know no such node");
+            assertTrue(review.filterProperty().get().matchesAll(), "the next plan may know no such node");
         }
     }
 
     @Test
-    void aFilterEndsWithTheNodeThatItIsFor() {
-        draft.set(Samples.draft());
-        review.entered();
+    void clearsNodeFilterWhenNodeIsRemoved() {
+        draft.set(UiSamples.draft());
+        review.onEnter();
         review.filterProperty().set(new ChangeFilter("node3", "k3s", "up"));
-        review.left();
-        draft.edit(some -> some.without("node3"));
-        review.entered();
+        review.onLeave();
+        draft.edit(current -> current.withoutNode("node3"));
+        review.onEnter();
         assertEquals(new ChangeFilter("", "k3s", "up"), review.filterProperty().get());
     }
 
     @Test
-    void whatWasBegunGoesOnAlsoWhileTheNodesAreLookedAtAgain() {
+    void keepsContinueLabelDuringNewDryRun() {
         List<Runnable> background = new ArrayList<>();
         ReviewViewModel slow = new ReviewViewModel(new PageContext(
-                bench, draft, Texts.in(Locale.ENGLISH), Runnable::run, background::add, () -> Samples.NOW));
-        draft.set(Samples.draft());
-        bench.past.put("home", Samples.cutOff(Samples.NOW));
-        slow.entered();
+                workbench,
+                draft,
+                Texts.forLocale(Locale.ENGLISH),
+                Runnable::run,
+                background::add,
+                () -> UiSamples.NOW));
+        draft.set(UiSamples.draft());
+        workbench.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        slow.onEnter();
         while (!background.isEmpty()) {
             background.removeFirst().run();
         }
         assertTrue(slow.primaryText().getValue().startsWith("C_ontinue"), slow.primaryText()::getValue);
-        slow.look();
+        slow.startDryRun();
         assertEquals("C_ontinue", slow.primaryText().getValue());
-        draft.open(Samples.draft().withName("lab"));
+        draft.open(UiSamples.draft().withName("lab"));
         assertTrue(slow.primaryText().getValue().startsWith("B_uild"), slow.primaryText()::getValue);
     }
 }

@@ -4,7 +4,7 @@ package dev.hearth.ui.page.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.ui.Workbench.Level;
+import dev.hearth.ui.Workbench.LogLevel;
 import dev.hearth.ui.Workbench.LogLine;
 import java.util.List;
 import java.util.Objects;
@@ -13,64 +13,68 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A row for each action, with its lines folded into it. */
+/** Tests the grouping of log lines into one collapsible row per step. */
 class LogModelTest {
     private final LogModel log = new LogModel();
 
     @BeforeEach
-    void gather() {
-        log.filter(new LogFilter("", "", Level.OUTPUT, "", ""), true);
+    void enableGrouping() {
+        log.setFilter(new LogFilter("", "", LogLevel.OUTPUT, "", ""), true);
     }
 
-    private static LogLine line(String step, Level level, String text) {
-        return new LogLine(Story.START, step, "", level, text);
+    private static LogLine line(String step, LogLevel level, String text) {
+        return new LogLine(ScriptedRun.START, step, "", level, text);
     }
 
-    private List<String> shown() {
+    private List<String> visibleRows() {
         return log.visible().stream()
-                .map(row -> (row.inner() ? "  " : row.folds() ? "+ " : "") + row.step() + ":" + row.text())
+                .map(row -> (row.isNested() ? "  " : row.isCollapsible() ? "+ " : "") + row.step() + ":" + row.text())
                 .toList();
     }
 
     @Test
-    void anActionSaysTheLastThatHappenedToIt() {
+    void groupRowShowsLatestEvent() {
         log.add(List.of(
-                line("", Level.EVENT, "begins"), line("a", Level.EVENT, "working"), line("b", Level.EVENT, "working")));
-        assertEquals(List.of(":begins", "a:working", "b:working"), shown());
-        log.add(List.of(line("a", Level.OUTPUT, "$ true")));
-        assertEquals(List.of(":begins", "+ a:working", "b:working"), shown(), "what a machine says is inside");
-        log.add(List.of(line("a", Level.EVENT, "done"), line("c", Level.EVENT, "in place")));
-        assertEquals(List.of(":begins", "+ a:done", "b:working", "c:in place"), shown());
-        log.add(List.of(line("", Level.EVENT, "begins"), line("a", Level.EVENT, "in place")));
+                line("", LogLevel.EVENT, "begins"),
+                line("a", LogLevel.EVENT, "working"),
+                line("b", LogLevel.EVENT, "working")));
+        assertEquals(List.of(":begins", "a:working", "b:working"), visibleRows());
+        log.add(List.of(line("a", LogLevel.OUTPUT, "$ true")));
+        assertEquals(List.of(":begins", "+ a:working", "b:working"), visibleRows(), "what a machine says is inside");
+        log.add(List.of(line("a", LogLevel.EVENT, "done"), line("c", LogLevel.EVENT, "in place")));
+        assertEquals(List.of(":begins", "+ a:done", "b:working", "c:in place"), visibleRows());
+        log.add(List.of(line("", LogLevel.EVENT, "begins"), line("a", LogLevel.EVENT, "in place")));
         assertEquals(
                 List.of(":begins", "+ a:done", "b:working", "c:in place", ":begins", "a:in place"),
-                shown(),
+                visibleRows(),
                 "another run, another action");
     }
 
     @Test
-    void anActionIsUnfoldedAndGrowsWhileItIs() {
+    void expandedGroupShowsNewLines() {
         log.add(List.of(
-                line("a", Level.EVENT, "working"), line("a", Level.OUTPUT, "1"), line("b", Level.EVENT, "working")));
-        log.turn(log.visible().getFirst());
-        assertEquals(List.of("+ a:working", "  a:working", "  a:1", "b:working"), shown());
-        log.add(List.of(line("a", Level.OUTPUT, "2"), line("b", Level.OUTPUT, "3")));
-        assertEquals(List.of("+ a:working", "  a:working", "  a:1", "  a:2", "+ b:working"), shown());
-        log.turn(log.visible().get(1));
-        assertEquals(List.of("+ a:working", "+ b:working"), shown(), "from any of its lines it is folded again");
+                line("a", LogLevel.EVENT, "working"),
+                line("a", LogLevel.OUTPUT, "1"),
+                line("b", LogLevel.EVENT, "working")));
+        log.toggle(log.visible().getFirst());
+        assertEquals(List.of("+ a:working", "  a:working", "  a:1", "b:working"), visibleRows());
+        log.add(List.of(line("a", LogLevel.OUTPUT, "2"), line("b", LogLevel.OUTPUT, "3")));
+        assertEquals(List.of("+ a:working", "  a:working", "  a:1", "  a:2", "+ b:working"), visibleRows());
+        log.toggle(log.visible().get(1));
+        assertEquals(List.of("+ a:working", "+ b:working"), visibleRows(), "from any of its lines it is folded again");
     }
 
     @Test
-    void whatIsDroppedIsGoneFromActionsToo() {
+    void evictsLinesFromGroups() {
         log.add(List.of(
-                line("a", Level.EVENT, "working"),
-                line("b", Level.EVENT, "working"),
-                line("b", Level.OUTPUT, "first")));
-        log.turn(log.visible().getLast());
+                line("a", LogLevel.EVENT, "working"),
+                line("b", LogLevel.EVENT, "working"),
+                line("b", LogLevel.OUTPUT, "first")));
+        log.toggle(log.visible().getLast());
         for (int batch = 0; batch < 24; batch++) {
             int from = batch * 5_000;
             log.add(IntStream.range(from, from + 5_000)
-                    .mapToObj(i -> line("b", Level.OUTPUT, "line " + i))
+                    .mapToObj(i -> line("b", LogLevel.OUTPUT, "line " + i))
                     .toList());
         }
         assertTrue(log.all().size() <= LogModel.CAPACITY * 11 / 10);
@@ -79,17 +83,20 @@ class LogModelTest {
     }
 
     @Test
-    void whatIsUnfoldedHasAnEndUntilItIsFoldedByAnotherFilter() {
+    void expandedGroupHasEndIndexUntilFilterChanges() {
         log.add(List.of(
-                line("a", Level.EVENT, "working"), line("a", Level.OUTPUT, "1"), line("b", Level.EVENT, "working")));
-        LogAction action = Objects.requireNonNull(log.visible().getFirst().action());
-        log.turn(log.visible().getFirst());
-        assertEquals(Optional.of(3), log.end(action));
+                line("a", LogLevel.EVENT, "working"),
+                line("a", LogLevel.OUTPUT, "1"),
+                line("b", LogLevel.EVENT, "working")));
+        StepLogGroup group = Objects.requireNonNull(log.visible().getFirst().group());
+        log.toggle(log.visible().getFirst());
+        assertEquals(Optional.of(3), log.endIndex(group));
         log.add(IntStream.rangeClosed(0, LogModel.CAPACITY * 11 / 10)
-                .mapToObj(i -> line("a", Level.OUTPUT, "line " + i))
+                .mapToObj(i -> line("a", LogLevel.OUTPUT, "line " + i))
                 .toList());
-        assertEquals(Optional.of(log.visible().size()), log.end(action), "lines were dropped, and it is gathered anew");
-        gather();
-        assertEquals(Optional.empty(), log.end(action));
+        assertEquals(
+                Optional.of(log.visible().size()), log.endIndex(group), "lines were dropped, and it is gathered anew");
+        enableGrouping();
+        assertEquals(Optional.empty(), log.endIndex(group));
     }
 }

@@ -4,19 +4,19 @@ package dev.hearth.ui.page.welcome;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hearth.adapter.store.FolderClusterStore;
-import dev.hearth.adapter.store.YamlPlanFiles;
+import dev.hearth.adapter.storage.FolderClusterStore;
+import dev.hearth.adapter.storage.YamlPlanFiles;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.port.ClusterStore.Saved;
-import dev.hearth.text.ProblemText;
-import dev.hearth.text.Texts;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.kit.FakeDesktop;
-import dev.hearth.ui.kit.FakeWorkbench;
-import dev.hearth.ui.kit.Samples;
-import dev.hearth.ui.page.welcome.WelcomeViewModel.Stage;
+import dev.hearth.ui.page.welcome.WelcomeViewModel.BuildStage;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,130 +31,132 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Plan files and saved clusters as they come, read by the real readers. */
+/** Tests plan files and saved clusters with the real readers. */
 class WelcomeViewModelTest {
-    private static final Texts TEXTS = Texts.in(Locale.ENGLISH);
+    private static final Texts TEXTS = Texts.forLocale(Locale.ENGLISH);
 
     @TempDir
     Path home;
 
-    private final FakeWorkbench bench = new FakeWorkbench();
-    private final List<ClusterDraft> begun = new ArrayList<>();
-    private final List<Optional<String>> kept = new ArrayList<>();
-    private final List<Stage> stages = new ArrayList<>();
-    private final FakeDesktop desktop = new FakeDesktop();
-    private final WelcomeViewModel welcome = welcome();
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final List<ClusterDraft> opened = new ArrayList<>();
+    private final List<Optional<String>> storedNames = new ArrayList<>();
+    private final List<BuildStage> stages = new ArrayList<>();
+    private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
+    private final WelcomeViewModel welcome = createViewModel();
 
-    private WelcomeViewModel welcome() {
-        DraftModel draft = new DraftModel(bench::check, ClusterDraft.empty());
+    private WelcomeViewModel createViewModel() {
+        DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
         WelcomeViewModel model = new WelcomeViewModel(
-                new PageContext(bench, draft, TEXTS, Runnable::run, Runnable::run, () -> Samples.NOW),
+                new PageContext(workbench, draft, TEXTS, Runnable::run, Runnable::run, () -> UiSamples.NOW),
                 desktop,
                 () -> {});
-        model.onBegin(opening -> {
-            begun.add(opening.draft());
-            kept.add(opening.kept().map(ClusterDraft::name));
+        model.onOpen(opening -> {
+            opened.add(opening.draft());
+            storedNames.add(opening.stored().map(ClusterDraft::name));
             stages.add(opening.stage());
         });
         return model;
     }
 
     @Test
-    void whatCouldNotBeReadIsShownWithWhereItIsNow() throws Exception {
+    void listsUnreadableClustersWithNewLocation() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(ClusterDraft.empty().withName("fine"));
         store.save(ClusterDraft.empty().withName("damaged"));
         store.save(ClusterDraft.empty().withName("newer"));
         Files.writeString(store.folder("damaged").resolve("draft.yaml"), "name: [damaged");
         Files.writeString(store.folder("newer").resolve("draft.yaml"), "schema: 2\nname: newer\n");
-        bench.clusters = store;
-        welcome.entered();
+        workbench.clusters = store;
+        welcome.onEnter();
         assertEquals(
                 List.of("fine"),
-                welcome.recentProperty().get().stream().map(Saved::name).toList());
+                welcome.recentProperty().get().stream().map(StoredCluster::name).toList());
         assertEquals(
                 List.of(ProblemCode.STORE_CORRUPT, ProblemCode.STORE_NEWER),
-                welcome.unreadProperty().get().stream().map(Problem::code).toList());
-        assertFalse(welcome.unreadProperty().get().stream().anyMatch(Problem::blocks));
-        ProblemText damaged = ProblemText.of(welcome.unreadProperty().get().getFirst(), TEXTS);
+                welcome.unreadableProperty().get().stream().map(Problem::code).toList());
+        assertFalse(welcome.unreadableProperty().get().stream().anyMatch(Problem::isBlocking));
+        ProblemText damaged = ProblemText.of(welcome.unreadableProperty().get().getFirst(), TEXTS);
         assertEquals(
                 List.of(true, true),
                 List.of(damaged.fix().contains(".corrupt-"), damaged.found().contains("damaged")));
     }
 
     @Test
-    void anOpenedClusterIsKnownByTheNameThatItIsKeptBy() throws Exception {
+    void passesStoredPlanOfOpenedCluster() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
-        store.save(Samples.draft());
-        bench.clusters = store;
+        store.save(UiSamples.draft());
+        workbench.clusters = store;
         welcome.open(store.list().getFirst());
         welcome.create();
-        assertEquals(List.of(Optional.of("home"), Optional.empty()), kept);
+        assertEquals(List.of(Optional.of("home"), Optional.empty()), storedNames);
     }
 
     @Test
-    void aClusterThatStandsIsOpenedAsOne() throws Exception {
+    void opensExistingClusterAsBuilt() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
-        store.save(Samples.draft());
-        bench.clusters = store;
+        store.save(UiSamples.draft());
+        workbench.clusters = store;
         welcome.open(store.list().getFirst());
-        store.built("home", Samples.NOW);
+        store.markBuilt("home", UiSamples.NOW);
         welcome.open(store.list().getFirst());
-        store.removed("home");
+        store.markRemoved("home");
         welcome.open(store.list().getFirst());
-        assertEquals(List.of(Stage.PLANNED, Stage.BUILT, Stage.PLANNED), stages);
+        assertEquals(List.of(BuildStage.PLANNED, BuildStage.BUILT, BuildStage.PLANNED), stages);
     }
 
     @Test
-    void whatWasCutOffIsSaidAndOpenedAsBegun() throws Exception {
+    void marksInterruptedBuildAsUnfinished() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
-        store.save(Samples.draft());
-        store.save(Samples.draft().withName("attic"));
-        bench.clusters = store;
-        bench.past.put("home", Samples.cutOff(Samples.NOW));
-        welcome.entered();
-        assertEquals(Map.of("home", Samples.NOW), welcome.begunProperty().get());
+        store.save(UiSamples.draft());
+        store.save(UiSamples.draft().withName("attic"));
+        workbench.clusters = store;
+        workbench.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        welcome.onEnter();
+        assertEquals(
+                Map.of("home", UiSamples.NOW),
+                welcome.unfinishedBuildsProperty().get());
         welcome.recentProperty().get().stream()
-                .sorted(Comparator.comparing(Saved::name))
+                .sorted(Comparator.comparing(StoredCluster::name))
                 .forEach(welcome::open);
-        store.built("home", Samples.NOW);
-        welcome.entered();
+        store.markBuilt("home", UiSamples.NOW);
+        welcome.onEnter();
         assertEquals(
                 Map.of(),
-                welcome.begunProperty().get(),
+                welcome.unfinishedBuildsProperty().get(),
                 "an errand that was cut off does not take back that it stands");
-        assertEquals(List.of(Stage.PLANNED, Stage.BEGUN), stages);
+        assertEquals(List.of(BuildStage.PLANNED, BuildStage.STARTED), stages);
     }
 
     @Test
-    void thePlanFileOfAClusterThatStandsOpensThatClusterAndNoOtherOfItsName() throws Exception {
+    void matchesPlanFileToClusterByNameAndHost() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
-        store.save(Samples.draft());
-        store.built("home", Samples.NOW);
-        bench.clusters = store;
+        store.save(UiSamples.draft());
+        store.markBuilt("home", UiSamples.NOW);
+        workbench.clusters = store;
         open("name: home\nnodes:\n  - {name: node1, host: 192.168.1.11}\n");
         open("name: home\nnodes:\n  - {name: node1, host: 10.0.0.1}\n");
-        assertEquals(List.of(Optional.of("home"), Optional.empty()), kept);
-        assertEquals(List.of(Stage.BUILT, Stage.PLANNED), stages);
+        assertEquals(List.of(Optional.of("home"), Optional.empty()), storedNames);
+        assertEquals(List.of(BuildStage.BUILT, BuildStage.PLANNED), stages);
     }
 
     @Test
-    void aClusterThatTurnsOutDamagedIsSaidAndLeavesTheList() throws Exception {
+    void reportsCorruptClusterAndRemovesItFromList() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
-        store.save(Samples.draft());
-        bench.clusters = store;
-        welcome.entered();
+        store.save(UiSamples.draft());
+        workbench.clusters = store;
+        welcome.onEnter();
         Files.writeString(store.folder("home").resolve("draft.yaml"), "- no");
         welcome.open(welcome.recentProperty().get().getFirst());
         assertEquals(List.of(ProblemCode.STORE_CORRUPT), codes());
         assertEquals(List.of(), welcome.recentProperty().get());
-        assertEquals(List.of(), begun);
+        assertEquals(List.of(), opened);
     }
 
     @Test
-    void aPlanFileWithMistakesIsNotBegunWithAndEachIsNamedAtItsField() throws Exception {
+    void rejectsInvalidPlanFileAndReportsEachField() throws Exception {
         open("name: home\ncolour: red\nnodes: 3\nnetwork: {vip: [1, 2]}\n");
-        assertEquals(List.of(), begun);
+        assertEquals(List.of(), opened);
         assertEquals(
                 List.of(ProblemCode.KEY_UNKNOWN, ProblemCode.TYPE_WRONG, ProblemCode.TYPE_WRONG),
                 codes().stream().sorted().toList());
@@ -166,31 +168,31 @@ class WelcomeViewModelTest {
                         .toList());
         open("name: home\n");
         assertEquals(List.of(), codes());
-        assertEquals(List.of("home"), begun.stream().map(ClusterDraft::name).toList());
+        assertEquals(List.of("home"), opened.stream().map(ClusterDraft::name).toList());
     }
 
     @Test
-    void tabsAndNoiseAreOneProblemWithItsPlace() throws Exception {
-        bench.files = new YamlPlanFiles();
+    void reportsUnparsablePlanFileAsSingleProblem() throws Exception {
+        workbench.files = new YamlPlanFiles();
         open("name: home\nnodes:\n\t- name: a\n");
         assertEquals(List.of(ProblemCode.PLAN_FILE_UNREADABLE), codes());
         assertEquals("3", welcome.problems().getValue().getFirst().args().get("line"));
 
         byte[] noise = new byte[10_000_000];
         new Random(7).nextBytes(noise);
-        desktop.answer = Optional.of(Files.write(home.resolve("noise.yaml"), noise));
+        desktop.chosenPath = Optional.of(Files.write(home.resolve("noise.yaml"), noise));
         welcome.openFile();
         assertEquals(List.of(ProblemCode.PLAN_FILE_UNREADABLE), codes());
 
-        desktop.answer = Optional.of(home.resolve("missing.yaml"));
+        desktop.chosenPath = Optional.of(home.resolve("missing.yaml"));
         welcome.openFile();
         assertEquals(List.of(ProblemCode.PLAN_FILE_UNREADABLE), codes());
-        assertEquals(List.of(), begun);
+        assertEquals(List.of(), opened);
     }
 
     private void open(String plan) throws Exception {
-        bench.files = new YamlPlanFiles();
-        desktop.answer = Optional.of(Files.writeString(home.resolve("plan.yaml"), plan, StandardCharsets.UTF_8));
+        workbench.files = new YamlPlanFiles();
+        desktop.chosenPath = Optional.of(Files.writeString(home.resolve("plan.yaml"), plan, StandardCharsets.UTF_8));
         welcome.openFile();
     }
 

@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.download;
+
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.SecretMasker;
+import dev.hearth.support.AtomicFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads the effective releases.yaml. In order of precedence, that is the mirror's, the one named in the plan, the one
+ * saved with the cluster, or the built-in one.
+ */
+final class ReleasesLoader {
+    private static final String FILE_NAME = "releases.yaml";
+    /** An opaque URI, so that a relative URL in the built-in file does not resolve. */
+    private static final URI BUILT_IN = URI.create("hearth:" + FILE_NAME);
+
+    private static final FieldPath MIRROR = FieldPath.of("mirror");
+    private static final FieldPath RELEASES = FieldPath.of("releases");
+    private final HttpDownloader http;
+
+    ReleasesLoader(HttpDownloader http) {
+        this.http = http;
+    }
+
+    Releases read(DownloadSources sources) throws ProblemException, InterruptedException {
+        return read(sources, Optional.empty());
+    }
+
+    /**
+     * Loads the releases.
+     *
+     * @param clusterFile the file that the cluster was built with, which may not exist
+     */
+    Releases read(DownloadSources sources, Optional<Path> clusterFile) throws ProblemException, InterruptedException {
+        URI mirror = sources.mirror() == null ? null : parseMirror(sources.mirror());
+        if (mirror != null) {
+            URI mirrorFile = mirror.resolve(FILE_NAME);
+            Optional<byte[]> yaml = readFromMirror(mirror, mirrorFile);
+            if (yaml.isPresent()) {
+                return parse(mirrorFile.toString(), new UrlResolver(mirrorFile, null), yaml.get(), MIRROR);
+            }
+        }
+        Optional<String> path = Optional.ofNullable(sources.releases())
+                .or(() -> clusterFile.filter(Files::exists).map(Path::toString));
+        return path.isPresent() ? readFile(path.get(), mirror) : readBuiltIn(mirror);
+    }
+
+    /**
+     * Saves the built-in file with the cluster if it is the one that was used. Any other file is already kept by the
+     * plan, the mirror or the cluster.
+     */
+    static void saveIfBuiltIn(Path clusterFile, DownloadSources sources, Releases used) throws ProblemException {
+        if (sources.releases() == null
+                && used.equals(readBuiltIn(sources.mirror() == null ? null : parseMirror(sources.mirror())))) {
+            try {
+                AtomicFile.replace(clusterFile, builtInBytes());
+            } catch (IOException e) {
+                throw DiskSpace.toProblem(clusterFile, e);
+            }
+        }
+    }
+
+    private static URI parseMirror(String text) throws ProblemException {
+        try {
+            return UrlResolver.parseFolder(text);
+        } catch (URISyntaxException e) {
+            throw unreachable(SecretMasker.maskUrlCredentials(text), e.getReason(), e);
+        } catch (InvalidPathException e) {
+            throw unreachable(text, e.getReason(), e);
+        }
+    }
+
+    private Optional<byte[]> readFromMirror(URI mirror, URI mirrorFile) throws ProblemException, InterruptedException {
+        if (!UrlResolver.isHttp(mirror)) {
+            if (!Files.isDirectory(Path.of(mirror))) {
+                throw unreachable(Path.of(mirror).toString(), "no such folder", null);
+            }
+            return Files.exists(Path.of(mirrorFile))
+                    ? Optional.of(readBytes(Path.of(mirrorFile), MIRROR))
+                    : Optional.empty();
+        }
+        try {
+            return http.readSmallFile(mirrorFile);
+        } catch (ProblemException e) {
+            if (e.problem().code() == ProblemCode.DOWNLOAD_NOT_A_FILE) {
+                throw withField(ReleasesParser.unreadable(mirrorFile.toString(), HtmlDetector.MEDIA_TYPE, e), MIRROR);
+            }
+            Problem problem = unreachable(mirror.toString(), e.problem().detail(), e)
+                    .problem()
+                    .withRetry(e.problem().retry());
+            throw new ProblemException(problem, e);
+        }
+    }
+
+    private static ProblemException unreachable(String mirror, String detail, @Nullable Exception cause) {
+        Problem problem = Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", mirror))
+                .withField(MIRROR)
+                .withDetail(detail);
+        return new ProblemException(problem, cause);
+    }
+
+    private static Releases readFile(String text, @Nullable URI mirror) throws ProblemException {
+        try {
+            Path file = Path.of(text).toAbsolutePath().normalize();
+            return parse(file.toString(), new UrlResolver(file.toUri(), mirror), readBytes(file, RELEASES), RELEASES);
+        } catch (InvalidPathException e) {
+            throw withField(ReleasesParser.unreadable(text, e.getReason(), e), RELEASES);
+        }
+    }
+
+    private static Releases readBuiltIn(@Nullable URI mirror) throws ProblemException {
+        return new ReleasesParser(FILE_NAME, new UrlResolver(BUILT_IN, mirror)).parse(builtInBytes());
+    }
+
+    private static byte[] builtInBytes() {
+        try (InputStream in = ReleasesLoader.class.getResourceAsStream("/" + FILE_NAME)) {
+            if (in == null) {
+                throw new IllegalStateException(FILE_NAME + " is not in the program");
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new IllegalStateException(FILE_NAME + " in the program cannot be read", e);
+        }
+    }
+
+    private static byte[] readBytes(Path file, FieldPath field) throws ProblemException {
+        try {
+            if (Files.size(file) > HttpDownloader.SMALL_FILE_LIMIT) {
+                throw withField(ReleasesParser.unreadable(file.toString(), Files.size(file) + " bytes", null), field);
+            }
+            return Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw withField(
+                    ReleasesParser.unreadable(file.toString(), e.getClass().getSimpleName(), e), field);
+        }
+    }
+
+    private static Releases parse(String source, UrlResolver urlResolver, byte[] yaml, FieldPath field)
+            throws ProblemException {
+        try {
+            return new ReleasesParser(source, urlResolver).parse(yaml);
+        } catch (ProblemException e) {
+            throw withField(e, field);
+        }
+    }
+
+    private static ProblemException withField(ProblemException e, FieldPath field) {
+        return new ProblemException(e.problem().withField(field), e.getCause());
+    }
+}

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.download;
+
+import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Arch;
+import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.SecretMasker;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Parses a releases.yaml strictly. An unknown or duplicate key is an error, reported with its line number. */
+final class ReleasesParser {
+    private static final ObjectReader YAML = YAMLMapper.builder(YAMLFactory.builder()
+                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                    .build())
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build()
+            .readerFor(ReleasesYaml.class);
+
+    private final String source;
+    private final UrlResolver urlResolver;
+
+    /**
+     * Creates a parser.
+     *
+     * @param source the file's path or URL, for error messages
+     */
+    ReleasesParser(String source, UrlResolver urlResolver) {
+        this.source = source;
+        this.urlResolver = urlResolver;
+    }
+
+    Releases parse(byte[] yaml) throws ProblemException {
+        try {
+            ReleasesYaml file = YAML.readValue(new String(yaml, StandardCharsets.UTF_8));
+            if (file == null) {
+                throw unreadable(source, "empty", null);
+            }
+            return toReleases(file);
+        } catch (ValueInstantiationException e) {
+            String path =
+                    e.getPath().stream().map(key -> key.getFieldName() + ": ").collect(Collectors.joining());
+            throw unreadable(
+                    locationOf(e),
+                    path + (e.getCause() == null ? "" : e.getCause().getMessage()),
+                    e);
+        } catch (JsonProcessingException e) {
+            throw unreadable(locationOf(e), e.getOriginalMessage(), e);
+        } catch (URISyntaxException e) {
+            throw unreadable(source, SecretMasker.maskUrlCredentials(e.getInput()) + ": " + e.getReason(), e);
+        }
+    }
+
+    /**
+     * Creates the error for an invalid file.
+     *
+     * @param location the source, with the line number if known
+     */
+    static ProblemException unreadable(String location, String detail, @Nullable Exception cause) {
+        return new ProblemException(
+                Problem.blocking(ProblemCode.RELEASES_UNREADABLE, Map.of("source", location))
+                        .withDetail(detail),
+                cause);
+    }
+
+    private String locationOf(JsonProcessingException e) {
+        JsonLocation position = e.getLocation();
+        return position == null ? source : source + ":" + position.getLineNr();
+    }
+
+    private Releases toReleases(ReleasesYaml file) throws URISyntaxException {
+        Map<String, Releases.Component> others = new HashMap<>();
+        addComponent(others, "sealed-secrets", file.sealedSecrets());
+        addComponent(others, "cert-manager", file.certManager());
+        addComponent(others, "metallb", file.metallb());
+        addComponent(others, "traefik", file.traefik());
+        addComponent(others, "argo-cd", file.argoCd());
+        return new Releases(
+                toK3s(file.k3s()),
+                new Releases.KubeVip(file.kubeVip().version(), file.kubeVip().image()),
+                others);
+    }
+
+    private Releases.K3s toK3s(ReleasesYaml.K3s k3s) throws URISyntaxException {
+        String name = "k3s " + k3s.version();
+        ReleasesYaml.PerArch<String> checksumUrls = k3s.checksums();
+        return new Releases.K3s(
+                k3s.version(),
+                toDownload(name + " install.sh", k3s.installer(), null),
+                perArch(name, k3s.binary(), checksumUrls),
+                perArch(name + " images", k3s.images(), checksumUrls));
+    }
+
+    private Map<Arch, ReleaseFile> perArch(
+            String name,
+            ReleasesYaml.@Nullable PerArch<ReleasesYaml.Entry> files,
+            ReleasesYaml.@Nullable PerArch<String> checksumUrls)
+            throws URISyntaxException {
+        Map<Arch, ReleaseFile> downloads = new EnumMap<>(Arch.class);
+        for (Arch arch : Arch.values()) {
+            ReleasesYaml.Entry entry = files == null ? null : forArch(files, arch);
+            if (entry != null) {
+                downloads.put(
+                        arch,
+                        toDownload(
+                                name + " (" + arch.id() + ")",
+                                entry,
+                                checksumUrls == null ? null : forArch(checksumUrls, arch)));
+            }
+        }
+        return downloads;
+    }
+
+    private static <T> @Nullable T forArch(ReleasesYaml.PerArch<T> files, Arch arch) {
+        return switch (arch) {
+            case AMD64 -> files.amd64();
+            case ARM64 -> files.arm64();
+        };
+    }
+
+    private void addComponent(
+            Map<String, Releases.Component> components, String name, ReleasesYaml.@Nullable Component component)
+            throws URISyntaxException {
+        if (component == null) {
+            return;
+        }
+        Map<String, ReleaseFile> files = new HashMap<>();
+        String title = name + " " + component.version();
+        addFile(files, title, "manifest", component.manifest());
+        addFile(files, title, "ha", component.ha());
+        addFile(files, title, "crds", component.crds());
+        addFile(files, title, "rbac", component.rbac());
+        components.put(name, new Releases.Component(component.version(), component.image(), files));
+    }
+
+    private void addFile(Map<String, ReleaseFile> files, String title, String key, ReleasesYaml.@Nullable Entry entry)
+            throws URISyntaxException {
+        if (entry != null) {
+            files.put(key, toDownload(title + " " + key, entry, null));
+        }
+    }
+
+    private ReleaseFile toDownload(String name, ReleasesYaml.Entry entry, @Nullable String checksums)
+            throws URISyntaxException {
+        return new ReleaseFile(
+                name,
+                urlResolver.resolve(entry.url()),
+                entry.sha256(),
+                checksums == null ? null : urlResolver.resolve(checksums));
+    }
+}

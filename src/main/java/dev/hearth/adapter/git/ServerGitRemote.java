@@ -1,0 +1,287 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.git;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.GitRemote;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.NullProgressMonitor;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.eclipse.jgit.transport.FetchConnection;
+import org.eclipse.jgit.transport.RefSpec;
+import org.eclipse.jgit.transport.RemoteRefUpdate;
+import org.eclipse.jgit.transport.Transport;
+import org.eclipse.jgit.transport.URIish;
+import org.eclipse.jgit.util.FileUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A repository on a Git server, with a local bare clone as a cache. */
+final class ServerGitRemote implements GitRemote {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerGitRemote.class);
+    private static final int TIMEOUT_SECONDS = 30;
+    /** The codes that {@link GitErrorMapper} assigns to an exception that no server message explains. */
+    private static final Set<ProblemCode> POSSIBLE_CACHE_CORRUPTION =
+            EnumSet.of(ProblemCode.GIT_UNREACHABLE, ProblemCode.GIT_FOLDER);
+
+    private final String url;
+    private final GitAuthentication authentication;
+    private final Path cacheFolder;
+    /** Whether the server's refs are being listed. A failure at that point is not caused by the cache. */
+    private boolean listingRefs;
+
+    ServerGitRemote(String url, GitAuthentication authentication, Path cacheFolder) {
+        this.url = url;
+        this.authentication = authentication;
+        this.cacheFolder = cacheFolder;
+    }
+
+    @Override
+    public SortedMap<String, String> heads() throws ProblemException, InterruptedException {
+        return withTransport(false, (repository, transport) -> branchHeads(listRefs(transport)));
+    }
+
+    @Override
+    public SortedMap<String, String> files(String branch) throws ProblemException, InterruptedException {
+        return snapshot(branch).files();
+    }
+
+    @Override
+    public BranchSnapshot snapshot(String branch) throws ProblemException, InterruptedException {
+        return withCacheRecovery(() -> withTransport(false, (repository, transport) -> {
+            SortedMap<String, ObjectId> refs = listRefs(transport);
+            ObjectId head = refs.get(Constants.R_HEADS + branch);
+            if (head == null) {
+                return new BranchSnapshot(branchHeads(refs), new TreeMap<>());
+            }
+            // If the cache has the commit, it has all of it, because JGit never accepts a truncated pack.
+            if (!repository.getObjectDatabase().has(head)) {
+                fetch(transport, branch);
+            }
+            return new BranchSnapshot(branchHeads(refs), new CommitTrees(repository).files(head));
+        }));
+    }
+
+    /** Checks write access by opening a push connection. Many deploy keys are read-only. */
+    @Override
+    public void checkWriteAccess() throws ProblemException, InterruptedException {
+        withTransport(true, (repository, transport) -> {
+            transport.openPush().close();
+            return true;
+        });
+    }
+
+    @Override
+    public SortedMap<String, String> initialFiles() throws ProblemException, InterruptedException {
+        SortedMap<String, ObjectId> refs = withTransport(false, (repository, transport) -> listRefs(transport));
+        Optional<String> defaultBranch = branchHeads(refs).entrySet().stream()
+                .filter(head -> head.getValue().equals(ObjectId.toString(refs.get(Constants.HEAD))))
+                .map(Map.Entry::getKey)
+                .findFirst();
+        return defaultBranch.isPresent() ? files(defaultBranch.get()) : new TreeMap<>();
+    }
+
+    @Override
+    public String commit(String branch, Map<String, String> put, List<String> remove, String message)
+            throws ProblemException, InterruptedException {
+        return withCacheRecovery(() -> push(branch, put, remove, message));
+    }
+
+    private String push(String branch, Map<String, String> put, List<String> remove, String message)
+            throws ProblemException, InterruptedException {
+        SortedMap<String, ObjectId> refs = withTransport(false, (repository, transport) -> {
+            SortedMap<String, ObjectId> found = listRefs(transport);
+            if (!found.isEmpty()) {
+                transport.fetch(
+                        NullProgressMonitor.INSTANCE, List.of(new RefSpec("+refs/heads/*:refs/remotes/origin/*")));
+            }
+            return found;
+        });
+        ObjectId head = refs.get(Constants.R_HEADS + branch);
+        // Start a new branch at the default branch, so that it can be merged later.
+        ObjectId parent = Optional.ofNullable(head)
+                .or(() -> Optional.ofNullable(refs.get(Constants.HEAD)))
+                .orElse(null);
+        return withTransport(true, (repository, transport) -> {
+            Optional<ObjectId> newCommit = new CommitTrees(repository).commit(parent, put, remove, message);
+            if (newCommit.isEmpty() && head != null) {
+                return head.name();
+            }
+            ObjectId target = newCommit.or(() -> Optional.ofNullable(parent)).orElseThrow();
+            RemoteRefUpdate update = new RemoteRefUpdate(
+                    repository,
+                    (String) null,
+                    target,
+                    Constants.R_HEADS + branch,
+                    false,
+                    null,
+                    Optional.ofNullable(head).orElse(ObjectId.zeroId()));
+            transport.push(NullProgressMonitor.INSTANCE, List.of(update));
+            checkPushResult(update, branch);
+            return target.name();
+        });
+    }
+
+    private void checkPushResult(RemoteRefUpdate update, String branch) throws ProblemException {
+        String message = update.getMessage() == null ? update.getStatus().name() : update.getMessage();
+        switch (update.getStatus()) {
+            case OK, UP_TO_DATE -> {}
+            case REJECTED_NONFASTFORWARD, REJECTED_REMOTE_CHANGED ->
+                throw Problem.blocking(ProblemCode.GIT_MOVED, Map.of("url", url, "branch", branch))
+                        .withDetail(message)
+                        .withRetry(RetryHint.SOON)
+                        .asException();
+            default ->
+                throw Problem.blocking(ProblemCode.GIT_READ_ONLY, Map.of("url", url, "branch", branch))
+                        .withDetail(message)
+                        .asException();
+        }
+    }
+
+    @Override
+    public Optional<String> publicKey() throws ProblemException {
+        return authentication.publicKey();
+    }
+
+    @Override
+    public Map<String, Secret> readCredential() throws ProblemException {
+        Map<String, Secret> all = new TreeMap<>(authentication.credential());
+        all.put("type", Secret.of("git"));
+        all.put("url", Secret.of(url));
+        return all;
+    }
+
+    @Override
+    public Optional<String> hostKey() throws ProblemException {
+        return authentication.pinnedHostKeys();
+    }
+
+    @Override
+    public void close() {
+        // Nothing to close. Each operation closes its own transport.
+    }
+
+    private static SortedMap<String, String> branchHeads(SortedMap<String, ObjectId> refs) {
+        SortedMap<String, String> heads = new TreeMap<>();
+        refs.forEach((name, id) -> {
+            if (name.startsWith(Constants.R_HEADS)) {
+                heads.put(name.substring(Constants.R_HEADS.length()), id.name());
+            }
+        });
+        return heads;
+    }
+
+    private SortedMap<String, ObjectId> listRefs(Transport transport) throws IOException {
+        SortedMap<String, ObjectId> refs = new TreeMap<>();
+        listingRefs = true;
+        try (FetchConnection connection = transport.openFetch()) {
+            for (Ref ref : connection.getRefs()) {
+                ObjectId id = ref.getObjectId();
+                if (id != null) {
+                    refs.put(ref.getName(), id);
+                }
+            }
+        }
+        listingRefs = false;
+        return refs;
+    }
+
+    private static void fetch(Transport transport, String branch) throws IOException {
+        transport.fetch(
+                NullProgressMonitor.INSTANCE,
+                List.of(new RefSpec("+refs/heads/" + branch + ":refs/remotes/origin/" + branch)));
+    }
+
+    @FunctionalInterface
+    private interface TransportAction<T> {
+        T run(Repository repository, Transport transport) throws IOException, ProblemException;
+    }
+
+    @FunctionalInterface
+    private interface Operation<T> {
+        T run() throws ProblemException, InterruptedException;
+    }
+
+    /**
+     * Runs the operation. If the cache is unreadable, for example after a power failure, deletes it and fetches
+     * everything again.
+     */
+    private synchronized <T> T withCacheRecovery(Operation<T> operation) throws ProblemException, InterruptedException {
+        try {
+            return operation.run();
+        } catch (ProblemException e) {
+            if (listingRefs || !POSSIBLE_CACHE_CORRUPTION.contains(e.problem().code())) {
+                throw e;
+            }
+            LOG.info("{} is made anew: {}", cacheFolder, e.toString());
+            deleteCache();
+            return operation.run();
+        }
+    }
+
+    private void deleteCache() throws ProblemException {
+        try {
+            FileUtils.delete(cacheFolder.toFile(), FileUtils.RECURSIVE | FileUtils.SKIP_MISSING | FileUtils.RETRY);
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", cacheFolder.toString()))
+                            .withDetail(e.toString()),
+                    e);
+        }
+    }
+
+    private synchronized <T> T withTransport(boolean writing, TransportAction<T> action)
+            throws ProblemException, InterruptedException {
+        try (Repository repository = open();
+                Transport transport = Transport.open(repository, new URIish(url))) {
+            transport.setTimeout(TIMEOUT_SECONDS);
+            authentication.configure(transport);
+            return action.run(repository, transport);
+        } catch (IOException | URISyntaxException | RuntimeException e) {
+            if (Thread.interrupted()) {
+                throw (InterruptedException) new InterruptedException("stopped while talking to " + url).initCause(e);
+            }
+            throw new GitErrorMapper(url, authentication.problemArgs(), writing).translate(e);
+        }
+    }
+
+    private Repository open() throws IOException, ProblemException {
+        listingRefs = false;
+        // JGit writes the config file last.
+        boolean initialized = existsAndIsNotEmpty(Constants.HEAD) && existsAndIsNotEmpty(Constants.CONFIG);
+        if (!initialized) {
+            deleteCache();
+        }
+        Repository repository = new FileRepositoryBuilder()
+                .setGitDir(cacheFolder.toFile())
+                .setBare()
+                .build();
+        if (!initialized) {
+            Files.createDirectories(cacheFolder);
+            repository.create(true);
+        }
+        return repository;
+    }
+
+    private boolean existsAndIsNotEmpty(String name) throws IOException {
+        Path file = cacheFolder.resolve(name);
+        return Files.exists(file) && Files.size(file) > 0;
+    }
+}

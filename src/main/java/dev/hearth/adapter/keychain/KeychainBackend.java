@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.keychain;
+
+import dev.hearth.domain.problem.ProblemException;
+
+/** Accesses Hearth's entries in the system keychain. Any call may prompt the user to unlock it. */
+interface KeychainBackend {
+    /**
+     * Reads an entry.
+     *
+     * @throws ProblemException KEYCHAIN_MISSING, or KEYCHAIN_SILENT, which includes a missing entry because keychains
+     *     do not report that separately
+     */
+    String get(String account) throws ProblemException, InterruptedException;
+
+    /**
+     * Writes an entry.
+     *
+     * @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT
+     */
+    void set(String account, String content) throws ProblemException, InterruptedException;
+
+    /**
+     * Deletes an entry.
+     *
+     * @throws ProblemException KEYCHAIN_MISSING, KEYCHAIN_SILENT
+     */
+    void delete(String account) throws ProblemException, InterruptedException;
+}

@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.recoverykit;
+
+import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
+import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.RecoveryKitStore;
+import dev.hearth.support.AtomicFile;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.WritableByteChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Stores recovery kits as ZIP files encrypted with age. A path that starts with {@code ~/} is relative to the home
+ * folder.
+ */
+public final class AgeRecoveryKits implements RecoveryKitStore {
+    /** The version line of the age format, followed by the start of a passphrase stanza. */
+    private static final String HEADER_PREFIX = "age-encryption.org/v1\n-> scrypt ";
+
+    private static final int MAX_ENTRY_BYTES = 16 << 20;
+    private final Path home;
+    private final int workFactor;
+    private final ScryptKeyCache keyCache = new ScryptKeyCache(ScryptRecipient::deriveKey);
+
+    public AgeRecoveryKits(Path home) {
+        this(home, ScryptRecipient.DEFAULT_WORK_FACTOR);
+    }
+
+    /**
+     * Creates an instance with a custom scrypt cost.
+     *
+     * @param workFactor the base-2 logarithm of scrypt's N, used when writing
+     */
+    public AgeRecoveryKits(Path home, int workFactor) {
+        this.home = home;
+        this.workFactor = workFactor;
+    }
+
+    @Override
+    public boolean exists(Path file) {
+        return Files.exists(expandHome(file));
+    }
+
+    @Override
+    public Optional<String> checksum(Path file) throws ProblemException {
+        if (!exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(expandHome(file)))));
+        } catch (IOException | NoSuchAlgorithmException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    @Override
+    public void write(Path file, Secret passphrase, Map<String, Secret> files) throws ProblemException {
+        try {
+            ByteArrayOutputStream encrypted = new ByteArrayOutputStream();
+            try (WritableByteChannel age = new StandardEncryptingChannelFactory()
+                            .newEncryptingChannel(
+                                    Channels.newChannel(encrypted),
+                                    List.of(new ScryptRecipient(passphrase, workFactor, ScryptRecipient::deriveKey)));
+                    ZipOutputStream zip = new ZipOutputStream(Channels.newOutputStream(age))) {
+                for (Map.Entry<String, Secret> each : new TreeMap<>(files).entrySet()) {
+                    ZipEntry entry = new ZipEntry(each.getKey());
+                    // The standard ZIP timestamp has no time zone.
+                    entry.setLastModifiedTime(FileTime.fromMillis(System.currentTimeMillis()));
+                    zip.putNextEntry(entry);
+                    zip.write(each.getValue().reveal());
+                    zip.closeEntry();
+                }
+            }
+            // Fail instead of creating a missing folder, which may be on a USB drive that is not plugged in.
+            Path folder = expandHome(file).toAbsolutePath().resolveSibling(".").toRealPath();
+            AtomicFile.replace(
+                    folder.resolve(expandHome(file).getFileName()),
+                    encrypted.toByteArray(),
+                    AtomicFile::restrictToOwner);
+        } catch (IOException | GeneralSecurityException e) {
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.KIT_UNWRITABLE, Map.of("path", file.toString()))
+                            .withDetail(e.toString()),
+                    e);
+        }
+    }
+
+    @Override
+    public Optional<Contents> open(Path file, Secret passphrase) throws ProblemException {
+        if (!exists(file)) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(expandHome(file));
+                ReadableByteChannel age = new StandardDecryptingChannelFactory()
+                        .newDecryptingChannel(
+                                Channels.newChannel(in),
+                                List.of(new ScryptRecipient(passphrase, workFactor, keyCache::key)));
+                ZipInputStream zip = new ZipInputStream(Channels.newInputStream(age))) {
+            Map<String, Secret> files = new TreeMap<>();
+            Instant createdAt = Instant.EPOCH;
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                files.put(entry.getName(), Secret.of(zip.readNBytes(MAX_ENTRY_BYTES)));
+                createdAt = entry.getLastModifiedTime() == null
+                        ? createdAt
+                        : entry.getLastModifiedTime().toInstant();
+            }
+            if (files.isEmpty()) {
+                throw new IOException("nothing in it");
+            }
+            return Optional.of(new Contents(files, createdAt));
+        } catch (ScryptRecipient.WrongPassphraseException e) {
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.KIT_PASSPHRASE_WRONG, Map.of("path", file.toString())), e);
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            throw hasKitHeader(file)
+                    ? new ProblemException(
+                            Problem.blocking(ProblemCode.KIT_DAMAGED, Map.of("path", file.toString()))
+                                    .withDetail(e.toString()),
+                            e)
+                    : unreadable(file, e);
+        }
+    }
+
+    /** Returns whether the file starts like a recovery kit, even if it is truncated within the header. */
+    private boolean hasKitHeader(Path file) {
+        try (InputStream in = Files.newInputStream(expandHome(file))) {
+            return HEADER_PREFIX.startsWith(
+                    new String(in.readNBytes(HEADER_PREFIX.length()), StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static ProblemException unreadable(Path file, Exception e) {
+        return new ProblemException(
+                Problem.blocking(ProblemCode.KIT_UNREADABLE, Map.of("path", file.toString()))
+                        .withDetail(e.toString()),
+                e);
+    }
+
+    private Path expandHome(Path file) {
+        return file.startsWith("~") ? home.resolve(Path.of("~").relativize(file)) : file;
+    }
+}

@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.recoverykit;
+
+import com.exceptionfactory.jagged.FileKey;
+import com.exceptionfactory.jagged.RecipientStanza;
+import com.exceptionfactory.jagged.RecipientStanzaReader;
+import com.exceptionfactory.jagged.RecipientStanzaWriter;
+import com.exceptionfactory.jagged.framework.codec.CanonicalBase64;
+import com.exceptionfactory.jagged.framework.crypto.CipherKey;
+import com.exceptionfactory.jagged.framework.crypto.EncryptedFileKey;
+import com.exceptionfactory.jagged.framework.crypto.FileKeyDecryptorFactory;
+import com.exceptionfactory.jagged.framework.crypto.FileKeyEncryptorFactory;
+import com.password4j.ScryptFunction;
+import dev.hearth.domain.secret.Secret;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import javax.crypto.AEADBadTagException;
+
+/**
+ * Implements age's scrypt recipient type (age-encryption.org/v1, "The scrypt recipient type"), which wraps the file key
+ * with a key derived from the passphrase.
+ */
+final class ScryptRecipient implements RecipientStanzaWriter, RecipientStanzaReader {
+    private static final String TYPE = "scrypt";
+    private static final byte[] LABEL = "age-encryption.org/v1/scrypt".getBytes(StandardCharsets.US_ASCII);
+    /** The same as age's default: about one second and 256 MiB. */
+    static final int DEFAULT_WORK_FACTOR = 18;
+    /** The highest accepted work factor, so that an untrusted file cannot exhaust memory. */
+    private static final int MAX_WORK_FACTOR = 20;
+
+    private static final int SALT_BYTES = 16;
+    private static final int KEY_BYTES = 32;
+    private static final int BLOCK_SIZE = 8;
+
+    private final Secret passphrase;
+    private final int workFactor;
+    private final ScryptKeyCache.Derivation derivation;
+
+    ScryptRecipient(Secret passphrase) {
+        this(passphrase, DEFAULT_WORK_FACTOR, ScryptRecipient::deriveKey);
+    }
+
+    /**
+     * Creates a recipient.
+     *
+     * @param workFactor the base-2 logarithm of scrypt's N, from 1 to 20, used when writing
+     */
+    ScryptRecipient(Secret passphrase, int workFactor, ScryptKeyCache.Derivation derivation) {
+        this.passphrase = passphrase;
+        this.workFactor = workFactor;
+        this.derivation = derivation;
+    }
+
+    /** The passphrase is wrong, or the header was modified. */
+    static final class WrongPassphraseException extends GeneralSecurityException {
+        private static final long serialVersionUID = 1L;
+    }
+
+    @Override
+    public Iterable<RecipientStanza> getRecipientStanzas(FileKey fileKey) throws GeneralSecurityException {
+        byte[] salt = new byte[SALT_BYTES];
+        new SecureRandom().nextBytes(salt);
+        EncryptedFileKey wrapped = new FileKeyEncryptorFactory()
+                .newFileKeyEncryptor()
+                .getEncryptedFileKey(fileKey, wrappingKey(salt, workFactor));
+        String text = new String(CanonicalBase64.getEncoder().encode(salt), StandardCharsets.US_ASCII);
+        return List.of(new Stanza(List.of(text, String.valueOf(workFactor)), wrapped.getEncoded()));
+    }
+
+    @Override
+    public FileKey getFileKey(Iterable<RecipientStanza> stanzas) throws GeneralSecurityException {
+        Iterator<RecipientStanza> iterator = stanzas.iterator();
+        RecipientStanza stanza = iterator.hasNext() ? iterator.next() : new Stanza(List.of(), new byte[0]);
+        // The specification requires an scrypt stanza to be the only one. Otherwise another recipient could have
+        // created the file.
+        if (iterator.hasNext()
+                || !stanza.getType().equals(TYPE)
+                || stanza.getArguments().size() != 2) {
+            throw new GeneralSecurityException("not one passphrase alone");
+        }
+        byte[] salt = parseSalt(stanza.getArguments().getFirst());
+        int fileWorkFactor = parseWorkFactor(stanza.getArguments().getLast());
+        if (stanza.getBody().length != KEY_BYTES) {
+            throw new GeneralSecurityException("a wrapped key of " + stanza.getBody().length + " bytes");
+        }
+        try {
+            return new FileKeyDecryptorFactory()
+                    .newFileKeyDecryptor()
+                    .getFileKey(new EncryptedFileKey(stanza.getBody()), wrappingKey(salt, fileWorkFactor));
+        } catch (AEADBadTagException e) {
+            throw new WrongPassphraseException();
+        }
+    }
+
+    private static byte[] parseSalt(String text) throws GeneralSecurityException {
+        try {
+            byte[] salt = CanonicalBase64.getDecoder().decode(text.getBytes(StandardCharsets.US_ASCII));
+            if (salt.length == SALT_BYTES) {
+                return salt;
+            }
+        } catch (IllegalArgumentException e) {
+            throw new GeneralSecurityException("the salt is no base64", e);
+        }
+        throw new GeneralSecurityException("a salt of another length");
+    }
+
+    private static int parseWorkFactor(String text) throws GeneralSecurityException {
+        if (!text.matches("[1-9][0-9]?") || Integer.parseInt(text) > MAX_WORK_FACTOR) {
+            throw new GeneralSecurityException("the work factor is not 1 to " + MAX_WORK_FACTOR);
+        }
+        return Integer.parseInt(text);
+    }
+
+    private CipherKey wrappingKey(byte[] salt, int logN) throws GeneralSecurityException {
+        return new CipherKey(derivation.derive(passphrase, salt, logN));
+    }
+
+    static byte[] deriveKey(Secret passphrase, byte[] salt, int logN) throws GeneralSecurityException {
+        byte[] salted = Arrays.copyOf(LABEL, LABEL.length + salt.length);
+        System.arraycopy(salt, 0, salted, LABEL.length, salt.length);
+        byte[] plain = passphrase.reveal();
+        try {
+            return ScryptFunction.getInstance(1 << logN, BLOCK_SIZE, 1, KEY_BYTES)
+                    .scrypt(plain, salted, KEY_BYTES);
+        } finally {
+            Arrays.fill(plain, (byte) 0);
+        }
+    }
+
+    private static final class Stanza implements RecipientStanza {
+        private final List<String> arguments;
+        private final byte[] body;
+
+        Stanza(List<String> arguments, byte[] body) {
+            this.arguments = arguments;
+            this.body = body;
+        }
+
+        @Override
+        public String getType() {
+            return arguments.isEmpty() ? "" : TYPE;
+        }
+
+        @Override
+        public List<String> getArguments() {
+            return arguments;
+        }
+
+        @Override
+        public byte[] getBody() {
+            return body.clone();
+        }
+    }
+}

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.ssh;
+
+import com.jcraft.jsch.JSchException;
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.CommandResult;
+import dev.hearth.port.RemoteCommand;
+import dev.hearth.port.RemoteHost;
+import dev.hearth.port.TransferListener;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Runs commands and uploads files on one host over its shared SSH connection. */
+final class JschRemoteHost implements RemoteHost {
+    private static final long POLL_MILLIS = 250;
+
+    private final SshConnection connection;
+    private final SshSettings settings;
+
+    JschRemoteHost(SshConnection connection) {
+        this.connection = connection;
+        this.settings = connection.connector().settings();
+    }
+
+    @Override
+    public SshAccess access() {
+        return connection.access();
+    }
+
+    @Override
+    public CommandResult run(RemoteCommand command) throws ProblemException, InterruptedException {
+        return run(command, StdinSource.of(command.input()));
+    }
+
+    @Override
+    public void upload(Path source, String target, String mode, String sha256, TransferListener transfer)
+            throws ProblemException, InterruptedException {
+        new FileUpload(this, settings.uploadTimeout()).send(source, target, mode, sha256, transfer);
+    }
+
+    /**
+     * Runs the command.
+     *
+     * @param input replaces the command's own input
+     */
+    CommandResult run(RemoteCommand command, StdinSource input) throws ProblemException, InterruptedException {
+        long startNanos = System.nanoTime();
+        Optional<Secret> password = Optional.empty();
+        CommandResult result;
+        if (!CommandWrapper.needsSudo(access(), command.runAsRoot())) {
+            result = toResult(execute(command, input, null, () -> {}), command, false, false);
+        } else {
+            password = connection.connector().credentialsProvider().findSudoPassword(access());
+            result = password.isPresent()
+                    ? runWithSudoPassword(command, input, password.get())
+                    : toResult(execute(command, input, null, () -> {}), command, true, false);
+        }
+        JschLogAdapter.LOG.debug(
+                "{}: {} ended with {} after {} ms",
+                access().destination(),
+                command,
+                result.exitCode(),
+                (System.nanoTime() - startNanos) / 1_000_000);
+        return result;
+    }
+
+    private CommandResult runWithSudoPassword(RemoteCommand command, StdinSource input, Secret password)
+            throws ProblemException, InterruptedException {
+        SudoPasswordGuard sudoGuard = connection.sudoGuard();
+        try (SudoPasswordGuard.Attempt attempt = sudoGuard.beginAttempt(password)) {
+            if (sudoGuard.wasRejected(password)) {
+                throw Problem.blocking(
+                                ProblemCode.SUDO_PASSWORD_WRONG,
+                                Map.of("host", access().host(), "user", access().user()))
+                        .withDetail("refused before, not tried again")
+                        .asException();
+            }
+            try {
+                return toResult(execute(command, input, password, attempt::markAccepted), command, true, true);
+            } catch (ProblemException e) {
+                if (e.problem().code() == ProblemCode.SUDO_PASSWORD_WRONG) {
+                    attempt.markRejected();
+                }
+                throw e;
+            }
+        }
+    }
+
+    /**
+     * Runs the command on the current session, or on a new one if the current session turns out to be down before the
+     * command starts.
+     */
+    private CommandChannel.Completion execute(
+            RemoteCommand command, StdinSource input, @Nullable Secret password, Runnable onStart)
+            throws ProblemException, InterruptedException {
+        SshSession session = connection.session();
+        try {
+            return execute(session, command, input, password, onStart);
+        } catch (CommandNotStartedException e) {
+            if (session.isConnected() && e.isServerRefusal()) {
+                throw e.toProblemException(access());
+            }
+            session.disconnect();
+            JschLogAdapter.LOG.debug("{}: the session is down, a new one is made", access().destination());
+            try {
+                return execute(connection.session(), command, input, password, onStart);
+            } catch (CommandNotStartedException retryFailure) {
+                throw retryFailure.toProblemException(access());
+            }
+        }
+    }
+
+    private CommandChannel.Completion execute(
+            SshSession session, RemoteCommand command, StdinSource input, @Nullable Secret password, Runnable onStart)
+            throws ProblemException, InterruptedException, CommandNotStartedException {
+        CommandMarkers markers = CommandMarkers.generate();
+        String commandLine = CommandWrapper.needsSudo(access(), command.runAsRoot())
+                ? CommandWrapper.sudoCommandLine(command.argv(), markers, command.timeout(), password != null)
+                : CommandWrapper.commandLine(command.argv(), markers, command.timeout());
+        CommandChannel channel = new CommandChannel(session, markers, settings.outputLimit());
+        session.beginCommand();
+        SharedFuture<CommandChannel.Completion> pending =
+                SharedFuture.start("ssh " + access().destination() + " " + command.name(), () -> {
+                    try {
+                        return channel.execute(commandLine, input, password, onStart, settings.connectTimeout());
+                    } catch (JSchException e) {
+                        throw new CommandNotStartedException(e, channel.wasRefused());
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    } finally {
+                        session.finishCommand();
+                    }
+                });
+        return await(pending, channel, session, command);
+    }
+
+    private CommandChannel.Completion await(
+            SharedFuture<CommandChannel.Completion> pending,
+            CommandChannel channel,
+            SshSession session,
+            RemoteCommand command)
+            throws ProblemException, InterruptedException, CommandNotStartedException {
+        long deadline = System.nanoTime() + command.timeout().toNanos();
+        boolean finished = false;
+        try {
+            while (true) {
+                try {
+                    CommandChannel.Completion completion = pending.future().get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                    finished = true;
+                    return completion;
+                } catch (TimeoutException e) {
+                    checkLiveness(channel, session);
+                    if (System.nanoTime() > deadline) {
+                        if (!channel.hasStarted()) {
+                            connection.retire(session);
+                        }
+                        throw new ProblemException(timeoutProblem(command), e);
+                    }
+                }
+            }
+        } catch (ExecutionException e) {
+            finished = true;
+            if (e.getCause() instanceof CommandNotStartedException notStarted) {
+                throw notStarted;
+            }
+            throw SharedFuture.unwrap(e);
+        } finally {
+            if (!finished) {
+                channel.abandon();
+            }
+        }
+    }
+
+    private void checkLiveness(CommandChannel channel, SshSession session) {
+        if (session.transport().isWriteStalled(settings.writeTimeout())) {
+            JschLogAdapter.LOG.debug("{} takes nothing any more: cut", access().destination());
+            session.disconnect();
+        }
+        channel.checkForClose();
+    }
+
+    private Problem timeoutProblem(RemoteCommand command) {
+        Duration timeout = command.timeout();
+        return Problem.blocking(
+                ProblemCode.COMMAND_TIMEOUT,
+                Map.of(
+                        "host",
+                        access().host(),
+                        "command",
+                        command.name(),
+                        "seconds",
+                        Long.toString(timeout.toSeconds())));
+    }
+
+    private CommandResult toResult(
+            CommandChannel.Completion completion, RemoteCommand command, boolean sudo, boolean hadPassword)
+            throws ProblemException {
+        int code = ShellExitCode.of(completion.exitStatus(), completion.signal());
+        if (completion.started() && code >= 0) {
+            return new CommandResult(
+                    code, completion.out().text(), completion.err().text());
+        }
+        if (completion.started() || (code < 0 && completion.prompts() < 2)) {
+            throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access().host()))
+                    .withDetail(command.name() + ": no exit status")
+                    .withRetry(RetryHint.SOON)
+                    .asException();
+        }
+        if (sudo) {
+            throw SudoErrorMapper.toProblem(access(), completion, hadPassword).asException();
+        }
+        throw Problem.blocking(ProblemCode.SSH_NO_SHELL, Map.of("host", access().host(), "user", access().user()))
+                .withDetail(completion.preamble())
+                .asException();
+    }
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.ssh;
+
+import com.jcraft.jsch.AgentConnector;
+import com.jcraft.jsch.AgentIdentityRepository;
+import com.jcraft.jsch.Identity;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.ssh.SshConfig;
+import dev.hearth.port.LocalSshSettings;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+import java.util.stream.StreamSupport;
+
+/** Reads the user's OpenSSH configuration and queries the running SSH agent. */
+public final class OpenSshEnvironment implements LocalSshSettings {
+    private final Path folder;
+    private final Path home;
+    private final SshAgentLocator agentLocator;
+
+    public OpenSshEnvironment(Path home) {
+        this(home, SshAgentLocator.forWorkstation());
+    }
+
+    OpenSshEnvironment(Path home, SshAgentLocator agentLocator) {
+        this.home = home;
+        this.folder = home.resolve(".ssh");
+        this.agentLocator = agentLocator;
+    }
+
+    @Override
+    public ConfiguredHosts readConfig() throws ProblemException {
+        Path file = folder.resolve("config");
+        if (Files.notExists(file)) {
+            return ConfiguredHosts.EMPTY;
+        }
+        try {
+            SshConfig config = SshConfig.parse(readText(file), new LocalEnvironment());
+            if (config.isIncludeDepthExceeded()) {
+                throw Problem.blocking(
+                                ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config", "code", "endless"))
+                        .asException();
+            }
+            return new ConfiguredHosts(config.hosts(), config.unsupportedMatches());
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.SSH_CONFIG_UNREADABLE, Map.of("path", "~/.ssh/config"))
+                            .withDetail(e.toString()),
+                    e);
+        }
+    }
+
+    /** Returns the agent socket that the configuration sets for all hosts. */
+    Optional<Path> configuredAgentSocket() {
+        try {
+            return SshConfig.parse(readText(folder.resolve("config")), new LocalEnvironment())
+                    .agentSocket()
+                    .map(this::resolvePath);
+        } catch (IOException | InvalidPathException e) {
+            JschLogAdapter.LOG.debug("no SSH agent is configured", e);
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public Optional<List<AgentKey>> agentKeys() {
+        return agentLocator.findRunning().map(OpenSshEnvironment::listKeys);
+    }
+
+    private static List<AgentKey> listKeys(AgentConnector agent) {
+        List<AgentKey> keys = new ArrayList<>();
+        for (Identity identity : new AgentIdentityRepository(agent).getIdentities()) {
+            byte[] blob = identity.getPublicKeyBlob();
+            if (blob != null) {
+                keys.add(new AgentKey(identity.getAlgName(), fingerprint(blob), identity.getName()));
+            }
+        }
+        return List.copyOf(keys);
+    }
+
+    private static String fingerprint(byte[] blob) {
+        try {
+            return "SHA256:"
+                    + Base64.getEncoder()
+                            .withoutPadding()
+                            .encodeToString(MessageDigest.getInstance("SHA-256").digest(blob));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    /** Resolves relative paths against ~/.ssh, as OpenSSH does for a user's configuration. */
+    private final class LocalEnvironment implements SshConfig.LocalSystem {
+        @Override
+        public List<String> readFiles(String pattern) {
+            return readIncluded(pattern);
+        }
+
+        @Override
+        public boolean fileExists(String path) {
+            try {
+                return Files.exists(resolvePath(path));
+            } catch (InvalidPathException e) {
+                return false;
+            }
+        }
+
+        @Override
+        public Optional<String> resolveToken(char token) {
+            try {
+                return Optional.of(
+                        switch (token) {
+                            case 'u' -> System.getProperty("user.name");
+                            // Java has no API for the process's user ID, so use the owner of the home folder.
+                            case 'i' -> String.valueOf(Files.getAttribute(home, "unix:uid"));
+                            case 'l' -> InetAddress.getLocalHost().getHostName();
+                            default -> throw new IllegalArgumentException("%" + token);
+                        });
+            } catch (IOException | UnsupportedOperationException e) {
+                JschLogAdapter.LOG.debug("not known of this computer: %{}", token, e);
+                return Optional.empty();
+            }
+        }
+
+        @Override
+        public Optional<String> environmentVariable(String name) {
+            return Optional.ofNullable(System.getenv(name));
+        }
+    }
+
+    private Path resolvePath(String path) {
+        return path.startsWith("~/") ? home.resolve(path.substring(2)) : folder.resolve(path);
+    }
+
+    /** Returns the contents of the matching files. Unreadable files are skipped, as OpenSSH does. */
+    private List<String> readIncluded(String pattern) {
+        List<String> texts = new ArrayList<>();
+        try {
+            Path glob = resolvePath(pattern);
+            Path root = glob.getRoot();
+            for (Path file : root == null ? List.<Path>of() : expandGlob(root, root.relativize(glob))) {
+                if (Files.isRegularFile(file)) {
+                    texts.add(readText(file));
+                }
+            }
+        } catch (IOException | InvalidPathException | PatternSyntaxException e) {
+            JschLogAdapter.LOG.debug("an included SSH configuration cannot be read", e);
+        }
+        return texts;
+    }
+
+    private static List<Path> expandGlob(Path folder, Path relativeGlob) throws IOException {
+        List<Path> matches = List.of(folder);
+        for (Path part : relativeGlob) {
+            List<Path> next = new ArrayList<>();
+            for (Path candidate : matches) {
+                if (part.toString().chars().noneMatch(c -> "*?[".indexOf(c) >= 0)) {
+                    next.add(candidate.resolve(part));
+                } else if (Files.isDirectory(candidate)) {
+                    try (DirectoryStream<Path> found = Files.newDirectoryStream(candidate, part.toString())) {
+                        StreamSupport.stream(found.spliterator(), false)
+                                .filter(path -> !path.getFileName().toString().startsWith("."))
+                                .sorted()
+                                .forEach(next::add);
+                    }
+                }
+            }
+            matches = next;
+        }
+        return matches;
+    }
+
+    private static String readText(Path file) throws IOException {
+        return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    }
+}

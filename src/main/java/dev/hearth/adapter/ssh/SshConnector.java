@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.ssh;
+
+import com.jcraft.jsch.Session;
+import dev.hearth.adapter.KnownHosts;
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.SshHostKey;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+
+/**
+ * Opens SSH sessions. It connects to the jump host if there is one, waits for a handshake permit, and performs the
+ * handshake.
+ */
+final class SshConnector {
+    private final SshCredentialsProvider credentialsProvider;
+    private final KnownHosts knownHosts;
+    private final SshSettings settings;
+    private final Function<SshAccess, SshConnection> connections;
+    private final Semaphore handshakePermits;
+
+    SshConnector(
+            SshCredentialsProvider credentialsProvider,
+            KnownHosts knownHosts,
+            SshSettings settings,
+            Function<SshAccess, SshConnection> connections) {
+        this.credentialsProvider = credentialsProvider;
+        this.knownHosts = knownHosts;
+        this.settings = settings;
+        this.connections = connections;
+        this.handshakePermits = new Semaphore(settings.maxConcurrentHandshakes(), true);
+    }
+
+    SshSettings settings() {
+        return settings;
+    }
+
+    SshCredentialsProvider credentialsProvider() {
+        return credentialsProvider;
+    }
+
+    SshSession connect(SshAccess access) throws ProblemException, InterruptedException {
+        SshCredentials credentials = credentialsProvider.credentialsFor(access);
+        SocketDialer dialer = dialerFor(access);
+        handshakePermits.acquire();
+        try {
+            SshTransport transport = new SshTransport(dialer, settings.handshakeTimeout());
+            Session session = newHandshake(access, transport).logIn(credentials);
+            return new SshSession(session, transport, settings.maxChannels());
+        } finally {
+            handshakePermits.release();
+        }
+    }
+
+    SshHostKey scanHostKey(SshAccess access) throws ProblemException, InterruptedException {
+        SocketDialer dialer = dialerFor(access);
+        handshakePermits.acquire();
+        try {
+            return newHandshake(access, new SshTransport(dialer, settings.handshakeTimeout()))
+                    .scanHostKey();
+        } finally {
+            handshakePermits.release();
+        }
+    }
+
+    private SshHandshake newHandshake(SshAccess access, SshTransport transport) throws ProblemException {
+        return new SshHandshake(
+                access,
+                settings,
+                knownHosts.pinnedKeys(KnownHosts.hostEntryName(access.host(), access.port())),
+                transport);
+    }
+
+    private SocketDialer dialerFor(SshAccess access) throws ProblemException, InterruptedException {
+        SshAccess jump = access.jump();
+        if (jump == null) {
+            return SocketDialer.direct(settings.connectTimeout());
+        }
+        SshSession jumpSession = connections.apply(jump).session();
+        return (host, port) -> JumpHostSocket.open(jumpSession, host, port, settings.connectTimeout());
+    }
+}

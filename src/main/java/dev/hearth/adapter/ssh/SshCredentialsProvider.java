@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.ssh;
+
+import com.jcraft.jsch.AgentConnector;
+import com.jcraft.jsch.AgentIdentityRepository;
+import com.jcraft.jsch.Identity;
+import com.jcraft.jsch.IdentityRepository;
+import com.jcraft.jsch.JSch;
+import com.jcraft.jsch.JSchException;
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.SecretStore;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+
+/** Resolves the user's login method to credentials. Anything missing is reported before connecting. */
+final class SshCredentialsProvider {
+    private final SecretStore secrets;
+    private final SshAgentLocator agentLocator;
+
+    SshCredentialsProvider(SecretStore secrets, SshAgentLocator agentLocator) {
+        this.secrets = secrets;
+        this.agentLocator = agentLocator;
+    }
+
+    SshCredentials credentialsFor(SshAccess access) throws ProblemException {
+        return switch (access.login()) {
+            case SshAccess.Login.KeyFile key -> new SshCredentials.Keys(loadDecrypted(key), false);
+            case SshAccess.Login.Agent() -> new SshCredentials.Keys(agentIdentities(), true);
+            case SshAccess.Login.Password ignored ->
+                new SshCredentials.Password(findPassword(access)
+                        .orElseThrow(() -> Problem.blocking(
+                                        ProblemCode.SSH_PASSWORD_MISSING,
+                                        Map.of("host", access.host(), "user", access.user()))
+                                .asException()));
+        };
+    }
+
+    /** Returns the login password, if the login uses one and it has been entered. */
+    Optional<Secret> findPassword(SshAccess access) {
+        return access.login() instanceof SshAccess.Login.Password password
+                ? secrets.find(password.secret())
+                : Optional.empty();
+    }
+
+    Optional<Secret> findSudoPassword(SshAccess access) {
+        return Optional.ofNullable(access.sudoPassword()).flatMap(secrets::find);
+    }
+
+    private IdentityRepository agentIdentities() throws ProblemException {
+        AgentConnector connector = agentLocator
+                .findRunning()
+                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_AGENT_MISSING, Map.of())
+                        .asException());
+        IdentityRepository identities = new AgentIdentityRepository(connector);
+        if (identities.getIdentities().isEmpty()) {
+            throw Problem.blocking(ProblemCode.SSH_AGENT_EMPTY, Map.of("agent", connector.getName()))
+                    .asException();
+        }
+        return identities;
+    }
+
+    boolean isPassphraseProtected(SshAccess.Login.KeyFile file) throws ProblemException {
+        return load(file).getIdentities().stream().anyMatch(Identity::isEncrypted);
+    }
+
+    private IdentityRepository loadDecrypted(SshAccess.Login.KeyFile file) throws ProblemException {
+        IdentityRepository identities = load(file);
+        for (Identity identity : identities.getIdentities()) {
+            decrypt(identity, file);
+        }
+        return identities;
+    }
+
+    private IdentityRepository load(SshAccess.Login.KeyFile file) throws ProblemException {
+        byte[] text = PrivateKeyFile.read(file.path());
+        Optional<String> publicKey = PrivateKeyFile.publicKey(text);
+        if (publicKey.isPresent()) {
+            return fromAgent(file, publicKey.get());
+        }
+        JSch jsch = new JSch();
+        jsch.setInstanceLogger(new JschLogAdapter());
+        try {
+            jsch.addIdentity(file.path(), text, null, null);
+        } catch (JSchException | RuntimeException e) {
+            throw PrivateKeyFile.unreadable(file.path(), PrivateKeyFile.classifyLoadFailure(text, e), e);
+        } finally {
+            Arrays.fill(text, (byte) 0);
+        }
+        IdentityRepository identities = jsch.getIdentityRepository();
+        // Current servers do not accept DSA keys (OpenSSH 7.0 release notes) and do not say why.
+        if (identities.getIdentities().stream()
+                .anyMatch(identity -> identity.getAlgName().equals("ssh-dss"))) {
+            throw PrivateKeyFile.unreadable(file.path(), "dsa", null);
+        }
+        return identities;
+    }
+
+    /** Returns only the matching key from the agent, as ssh does when IdentityFile names a public key. */
+    private IdentityRepository fromAgent(SshAccess.Login.KeyFile file, String publicKey) throws ProblemException {
+        Identity agentIdentity = agentLocator.findRunning().stream()
+                .flatMap(agent -> new AgentIdentityRepository(agent).getIdentities().stream())
+                .filter(identity -> Base64.getEncoder()
+                        .encodeToString(identity.getPublicKeyBlob())
+                        .equals(publicKey))
+                .findFirst()
+                .orElseThrow(() -> PrivateKeyFile.unreadable(file.path(), "public", null));
+        JSch jsch = new JSch();
+        try {
+            jsch.addIdentity(agentIdentity, null);
+        } catch (JSchException e) {
+            throw PrivateKeyFile.unreadable(file.path(), "public", e);
+        }
+        return jsch.getIdentityRepository();
+    }
+
+    private void decrypt(Identity identity, SshAccess.Login.KeyFile file) throws ProblemException {
+        if (!identity.isEncrypted()) {
+            return;
+        }
+        Map<String, String> args = Map.of("path", file.path());
+        Secret passphrase = secrets.find(file.passphrase())
+                .filter(secret -> !secret.isEmpty())
+                .orElseThrow(() -> Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, args)
+                        .asException());
+        byte[] utf8 = passphrase.reveal();
+        boolean decrypted;
+        try {
+            decrypted = identity.setPassphrase(utf8);
+        } catch (JSchException e) {
+            throw PrivateKeyFile.unreadable(file.path(), "format", e);
+        } catch (RuntimeException e) {
+            JschLogAdapter.LOG.debug("a key did not open", e);
+            decrypted = false;
+        } finally {
+            Arrays.fill(utf8, (byte) 0);
+        }
+        if (!decrypted) {
+            throw Problem.blocking(ProblemCode.SSH_PASSPHRASE_WRONG, args).asException();
+        }
+    }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.storage;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hearth.domain.cluster.ClusterHealth;
+import java.time.Instant;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Formats a cluster's health as a JSON line in the style of {@link EventJson}. */
+public final class HealthJson {
+    private final ObjectMapper mapper = new ObjectMapper();
+
+    /**
+     * Returns a line such as
+     * {@code {"at":"…","event":"health","level":"degraded","api":true,"pages":true,"servers":3,"voting":2,"may-fail":0,"away":["node2"],"workloads":{…}}}.
+     *
+     * <p>{@code "certificate-ends":"2027-03-01"} is added if the ingress certificate was not renewed in time, and
+     * {@code "k3s-certificates-end"} if the k3s certificates expire soon.
+     *
+     * @param inSync whether no drift was found in anything that was checked
+     */
+    public String toLine(Instant at, ClusterHealth health, boolean inSync) {
+        ObjectNode json = mapper.createObjectNode();
+        json.put("at", at.toString())
+                .put("event", "health")
+                .put("level", JsonValues.toKebabCase(health.level(inSync)))
+                .put("api", health.apiReachable())
+                .put("pages", health.ingressReachable())
+                .put("servers", health.servers().servers())
+                .put("voting", health.healthyMembers())
+                .put("may-fail", Math.max(0, health.remainingFaultTolerance()));
+        new TreeSet<>(health.notReadyNodes()).forEach(json.putArray("away")::add);
+        ObjectNode workloads = json.putObject("workloads");
+        new TreeMap<>(health.workloads())
+                .forEach((component, replicas) -> workloads
+                        .putObject(component)
+                        .put("ready", replicas.ready())
+                        .put("all", replicas.total()));
+        new TreeMap<>(health.expiringCertificates())
+                .forEach((certificate, expiry) -> json.put(
+                        certificate == ClusterHealth.CertificateKind.PAGES
+                                ? "certificate-ends"
+                                : "k3s-certificates-end",
+                        expiry.toString()));
+        try {
+            return mapper.writeValueAsString(json);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree of texts is always JSON", e);
+        }
+    }
+}

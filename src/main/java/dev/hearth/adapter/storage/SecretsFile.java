@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.storage;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.support.AtomicFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+
+/** Reads the CLI's secrets file, a YAML mapping of names to values. Its content never appears in an error message. */
+public final class SecretsFile {
+    /** The names that apply to every node without a value of its own. */
+    static final List<String> SHARED_NAMES = List.of("ssh-password", "sudo-password", "key-passphrase");
+
+    private SecretsFile() {}
+
+    /**
+     * Reads the secrets.
+     *
+     * @throws ProblemException SECRETS_FILE_EXPOSED if anyone but the owner has POSIX permissions on the file, or
+     *     SECRETS_FILE_UNREADABLE with only the location of the error
+     */
+    public static Map<SecretRef, Secret> read(Path file) throws ProblemException {
+        try {
+            requireOwnerOnly(file);
+            Map<SecretRef, Secret> secrets = new LinkedHashMap<>();
+            for (NodeTuple tuple : YamlTree.read(file).getValue()) {
+                String name = YamlTree.key(tuple);
+                Node value = tuple.getValueNode();
+                if (!name.matches("([a-z0-9][a-z0-9.-]*/)?[a-z0-9][a-z0-9-]*")) {
+                    throw new YamlReadException("", tuple.getKeyNode().getStartMark());
+                }
+                if (!(value instanceof ScalarNode scalar) || YamlTree.isNull(value)) {
+                    throw new YamlReadException("", value.getStartMark());
+                }
+                secrets.put(new SecretRef(name), Secret.of(scalar.getValue()));
+            }
+            return secrets;
+        } catch (YamlReadException e) {
+            // Omit the cause too, because SnakeYAML's messages quote the text.
+            throw unreadable(file, e).asException();
+        } catch (IOException e) {
+            Problem problem = unreadable(file, YamlReadException.of(file, e));
+            throw new ProblemException(
+                    problem.args().containsKey("code")
+                            ? problem
+                            : problem.withDetail(e.getClass().getSimpleName()),
+                    e);
+        }
+    }
+
+    private static void requireOwnerOnly(Path file) throws IOException, ProblemException {
+        if (!AtomicFile.isPosix(file)) {
+            return;
+        }
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+        boolean exposed = permissions.stream().anyMatch(each -> !each.name().startsWith("OWNER_"));
+        if (exposed) {
+            throw Problem.blocking(
+                            ProblemCode.SECRETS_FILE_EXPOSED,
+                            Map.of(
+                                    "file",
+                                    file.toString(),
+                                    "found",
+                                    PosixFilePermissions.toString(permissions),
+                                    "required",
+                                    PosixFilePermissions.toString(AtomicFile.OWNER_ONLY)))
+                    .asException();
+        }
+    }
+
+    private static Problem unreadable(Path file, YamlReadException error) {
+        return Problem.blocking(ProblemCode.SECRETS_FILE_UNREADABLE, error.problemArgs(file.toString()));
+    }
+}

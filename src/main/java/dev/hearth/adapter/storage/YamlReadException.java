@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.adapter.storage;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+
+/**
+ * Signals that text cannot be read as YAML, with the reason and location. The message may quote the text, so code that
+ * reads secrets must report only the location.
+ */
+final class YamlReadException extends Exception {
+    private static final long serialVersionUID = 1L;
+    private final String code;
+    private final transient @Nullable Mark mark;
+
+    YamlReadException(String reason, @Nullable Mark mark) {
+        this(reason, "", mark);
+    }
+
+    /**
+     * Creates the exception.
+     *
+     * @param code selects the problem's message: {@code encoding}, {@code missing}, {@code denied}, {@code folder}, or
+     *     empty for the default
+     */
+    YamlReadException(String reason, String code, @Nullable Mark mark) {
+        super(reason);
+        this.code = code;
+        this.mark = mark;
+    }
+
+    /** Creates the exception for a file that cannot be opened. */
+    static YamlReadException of(Path file, IOException cause) {
+        String code = cause instanceof NoSuchFileException
+                ? "missing"
+                : cause instanceof AccessDeniedException ? "denied" : Files.isDirectory(file) ? "folder" : "";
+        return new YamlReadException(cause.getClass().getSimpleName(), code, null);
+    }
+
+    /** Converts SnakeYAML's exception, without the snippet that it includes in its message. */
+    static YamlReadException of(MarkedYAMLException cause) {
+        String message = cause.getProblem() == null ? "no YAML" : cause.getProblem();
+        return new YamlReadException(
+                message, cause.getProblemMark() == null ? cause.getContextMark() : cause.getProblemMark());
+    }
+
+    /** Returns the line number, starting at 1. */
+    Optional<Integer> line() {
+        return Optional.ofNullable(mark).map(position -> position.getLine() + 1);
+    }
+
+    /** Returns the column number, starting at 1. */
+    Optional<Integer> column() {
+        return Optional.ofNullable(mark).map(position -> position.getColumn() + 1);
+    }
+
+    String reason() {
+        return String.valueOf(getMessage());
+    }
+
+    /**
+     * Returns the problem arguments {@code file}, {@code place} (as file:line:column), {@code line}, {@code column} and
+     * {@code code}.
+     */
+    Map<String, String> problemArgs(String file) {
+        Map<String, String> args = new TreeMap<>(Map.of("file", file));
+        args.put(
+                "place",
+                file
+                        + line().map(line -> ":" + line).orElse("")
+                        + column().map(column -> ":" + column).orElse(""));
+        line().ifPresent(line -> args.put("line", line.toString()));
+        column().ifPresent(column -> args.put("column", column.toString()));
+        if (!code.isEmpty()) {
+            args.put("code", code);
+        }
+        return args;
+    }
+}

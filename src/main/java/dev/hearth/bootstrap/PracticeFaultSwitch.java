@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.simulator.SimulatedHomelab;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.ui.Workbench.InjectableFault;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Exposes a fault of the simulated homelab to the UI. */
+record PracticeFaultSwitch(SimulatedHomelab homelab, SimulatedFault fault) implements InjectableFault {
+    @Override
+    public String id() {
+        return fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    @Override
+    public boolean isEnabled() {
+        return homelab.hasFault(fault);
+    }
+
+    @Override
+    public boolean isAvailable() {
+        return homelab.canInject(fault);
+    }
+
+    @Override
+    public void setEnabled(boolean on, ClusterDraft plan) {
+        if (on) {
+            homelab.targetVipOf(plan);
+        }
+        homelab.setFault(fault, on);
+    }
+
+    @Override
+    public boolean affects(ClusterDraft plan) {
+        return homelab.affects(fault, plan);
+    }
+
+    @Override
+    public boolean mayHaveCaused(Problem problem) {
+        return fault.mayCause(problem);
+    }
+
+    @Override
+    public Optional<FieldPath> relatedField() {
+        return homelab.relatedField(fault);
+    }
+
+    @Override
+    public ClusterDraft prepareDraft(ClusterDraft draft) {
+        return homelab.prepareDraft(fault, draft);
+    }
+}

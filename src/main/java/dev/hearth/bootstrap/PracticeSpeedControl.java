@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import dev.hearth.simulator.clock.AcceleratedClock;
+import dev.hearth.ui.Workbench.SimulationSpeed;
+
+/** Exposes the speed of the simulated homelab's clock to the UI. */
+record PracticeSpeedControl(AcceleratedClock clock) implements SimulationSpeed {
+    @Override
+    public double factor() {
+        return clock.factor();
+    }
+
+    @Override
+    public void setFactor(double factor) {
+        clock.setFactor(factor);
+    }
+}

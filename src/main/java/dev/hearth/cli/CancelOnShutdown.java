@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.ui.Workbench;
+
+/** Cancels a run on Ctrl-C and waits for it to end. The next run probes how far it got. */
+final class CancelOnShutdown {
+    private final Workbench.ActiveRun running;
+    private final Thread hook;
+
+    CancelOnShutdown(Workbench.ActiveRun running) {
+        this.running = running;
+        this.hook = Thread.ofPlatform().name("stop").unstarted(this::cancelAndWait);
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    private void cancelAndWait() {
+        running.cancel(RunEvent.CancelMode.NOW);
+        try {
+            running.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Removes the shutdown hook after the run has ended. */
+    void unregister() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException e) {
+            // The user pressed Ctrl-C and the hook is running, so the JVM is already shutting down.
+            return;
+        }
+    }
+}

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.PlanFileStore;
+import dev.hearth.ui.Workbench;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Options that describe a new node. Omitted values have the same defaults as in a plan file. */
+final class NewNodeOptions {
+    @Option(names = "--name", required = true, paramLabel = "NAME", description = "its name in Kubernetes")
+    String name = "";
+
+    @Option(names = "--host", required = true, paramLabel = "HOST", description = "its name or address for SSH")
+    String host = "";
+
+    @Option(
+            names = "--address",
+            paramLabel = "ADDRESS",
+            description = "its address on the LAN, when the host is a name")
+    String address = "";
+
+    @Option(names = "--role", paramLabel = "ROLE", description = "server or agent")
+    String role = "";
+
+    /** SSH settings that override those of the plan. */
+    @Mixin
+    SshOptions sshOptions = new SshOptions();
+
+    /** Returns the plan with this node added, or unchanged if it already has an identical node. */
+    PlanFileStore.ReadResult addTo(PlanFileStore.ReadResult plan) {
+        ClusterDraft.Node node = new ClusterDraft.Node(name, host, address, role, "", sshOptions.toDraft());
+        return plan.draft().nodes().contains(node)
+                ? plan
+                : new PlanFileStore.ReadResult(
+                        plan.draft()
+                                .withNodes(Stream.concat(plan.draft().nodes().stream(), Stream.of(node))
+                                        .toList()),
+                        plan.problems());
+    }
+
+    /**
+     * Writes the node to the plan file. Call this only after all checks have passed, because a node that cannot join
+     * would break later runs. The node is removed again if the run changes nothing.
+     */
+    StoredPlanUpdate writeToPlanFile(Workbench workbench, Terminal terminal, Path file) throws ProblemException {
+        PlanFileStore.ReadResult plan = workbench.planFiles().read(file);
+        ClusterDraft before = plan.draft();
+        ClusterDraft expanded = addTo(plan).draft();
+        if (expanded.equals(before)) {
+            return new StoredPlanUpdate(workbench.clusters(), expanded);
+        }
+        boolean editedInPlace = workbench.planFiles().writeNodes(file, expanded.nodes());
+        terminal.printMessage(
+                editedInPlace ? "cli.add.written" : "cli.add.rewritten", Map.of("node", name, "file", file.toString()));
+        return new StoredPlanUpdate(workbench.clusters(), expanded, Optional.of(before), () -> {
+            workbench.planFiles().writeNodes(file, before.nodes());
+            terminal.printMessage("cli.add.undone", Map.of("node", name, "file", file.toString()));
+        });
+    }
+}

@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.EvidenceText;
+import dev.hearth.i18n.Texts;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Prints a run as text: one line per state change, and one every ten seconds while a step is waiting. */
+final class RunPrinter implements Consumer<JournalEntry> {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
+    private static final long SECONDS_BETWEEN_WAITS = 10;
+
+    private final Terminal terminal;
+    private final Texts texts;
+    private final Map<String, Long> lastWaitIntervals = new TreeMap<>();
+    private int changeCount;
+    private boolean dryRun;
+
+    RunPrinter(Terminal terminal) {
+        this.terminal = terminal;
+        this.texts = terminal.texts();
+    }
+
+    @Override
+    public void accept(JournalEntry entry) {
+        switch (entry.event()) {
+            case RunEvent.StepSatisfied satisfied ->
+                printStep(entry, satisfied, texts.get("status.satisfied"), localize(satisfied.evidence()));
+            case RunEvent.StepWouldAct planned -> {
+                changeCount += planned.changes().size();
+                printStep(
+                        entry,
+                        planned,
+                        texts.get(planned.drifted() ? "cli.drifted" : "status.needed"),
+                        localize(planned.reason()));
+                printChanges(planned.changes());
+            }
+            case RunEvent.StepUnknown unknown -> {
+                changeCount += unknown.changes().size();
+                printStep(entry, unknown, texts.get("cli.unknown"), unknown.after());
+                printChanges(unknown.changes());
+            }
+            case RunEvent.StepActing acting -> {
+                changeCount += acting.changes().size();
+                printStep(
+                        entry,
+                        acting,
+                        texts.get("status.acting"),
+                        localize(acting.reason()) + formatChanges(acting.changes()));
+            }
+            case RunEvent.StepVerifying waiting -> printWaiting(entry, waiting);
+            case RunEvent.StepDone done ->
+                printStep(
+                        entry,
+                        done,
+                        texts.get("status.done"),
+                        localize(done.evidence()) + "  " + formatSeconds(done.duration()));
+            case RunEvent.StepFailed failed -> {
+                printStep(entry, failed, texts.get("status.failed"), "");
+                terminal.printProblem(failed.problem());
+            }
+            case RunEvent.StepSkipped skipped ->
+                printStep(
+                        entry,
+                        skipped,
+                        texts.get("status.skipped"),
+                        skipped.rootFailure().value());
+            case RunEvent.StepCancelled cancelled -> printStep(entry, cancelled, texts.get("status.cancelled"), "");
+            case RunEvent.RunProblem runProblem -> terminal.printProblem(runProblem.problem());
+            case RunEvent.RunEnded ended ->
+                terminal.printMessage(
+                        "cli.outcome." + outcomeKey(ended.outcome()),
+                        Map.of("changes", String.valueOf(changeCount), "seconds", formatSeconds(ended.duration())));
+            case RunEvent.RunStarted started -> dryRun = started.mode() == RunEvent.Mode.DRY_RUN;
+            case RunEvent.StepProbing ignored -> {}
+            case RunEvent.StepProgress ignored -> {}
+            case RunEvent.CancelRequested ignored -> {}
+        }
+    }
+
+    /** Returns the key of the final message. A dry run has its own messages because it changes nothing. */
+    private String outcomeKey(RunEvent.Outcome outcome) {
+        return (dryRun ? "looked." : "") + outcome.name().toLowerCase(Locale.ROOT);
+    }
+
+    private void printWaiting(JournalEntry entry, RunEvent.StepVerifying waiting) {
+        long interval = waiting.waited().toSeconds() / SECONDS_BETWEEN_WAITS;
+        Long previous = lastWaitIntervals.put(waiting.step().value(), interval);
+        if (interval > 0 && (previous == null || interval > previous)) {
+            printStep(
+                    entry,
+                    waiting,
+                    texts.get("status.verifying"),
+                    localize(waiting.pollTarget()) + ": " + localize(waiting.status()) + "  "
+                            + formatSeconds(waiting.waited()));
+        }
+    }
+
+    /** Prints one line about a step. */
+    void printStep(JournalEntry entry, RunEvent.StepEvent event, String state, String detail) {
+        terminal.printLine("%s  %-26s %-17s %s"
+                .formatted(TIME.format(entry.at()), event.step().value(), state, detail)
+                .stripTrailing());
+    }
+
+    private void printChanges(List<PlannedChange> changes) {
+        changes.forEach(change -> terminal.printLine("            " + formatChange(change)));
+    }
+
+    private String formatChanges(List<PlannedChange> changes) {
+        return changes.isEmpty()
+                ? ""
+                : ": " + changes.stream().map(this::formatChange).collect(Collectors.joining("; "));
+    }
+
+    private String formatChange(PlannedChange change) {
+        return texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT)) + " " + localize(change.subject())
+                + " (" + change.target() + ")";
+    }
+
+    private String localize(String evidence) {
+        return EvidenceText.of(evidence, texts);
+    }
+
+    static String formatSeconds(Duration duration) {
+        return String.format(Locale.ROOT, "%.1f s", duration.toMillis() / 1000.0);
+    }
+}

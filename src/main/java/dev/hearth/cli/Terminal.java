@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.adapter.storage.EventJson;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.TerminalSanitizer;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.Preflight;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Writes a command's output. */
+public final class Terminal {
+    /** The option that selects machine-readable output in every command. */
+    static final String JSON_OPTION = "--json";
+
+    private final PrintWriter out;
+    private final PrintWriter err;
+    private final PrintWriter messages;
+    private final Texts texts;
+    private final boolean json;
+
+    /**
+     * Creates a terminal.
+     *
+     * @param json whether standard output is reserved for JSON, in which case messages go to standard error
+     */
+    Terminal(PrintWriter out, PrintWriter err, Texts texts, boolean json) {
+        this.out = out;
+        this.err = err;
+        this.messages = json ? err : out;
+        this.texts = texts;
+        this.json = json;
+    }
+
+    /**
+     * Returns a terminal on standard output and standard error, in the user's language.
+     *
+     * @param args the program arguments
+     */
+    public static Terminal forCurrentProcess(String... args) {
+        return new Terminal(
+                new PrintWriter(System.out, true, Charset.defaultCharset()),
+                new PrintWriter(System.err, true, Charset.defaultCharset()),
+                Texts.forLocale(Locale.getDefault()),
+                List.of(args).contains(JSON_OPTION));
+    }
+
+    Texts texts() {
+        return texts;
+    }
+
+    void printLine(String text) {
+        printSanitized(out, text);
+        out.flush();
+    }
+
+    void printMessage(String key, Map<String, String> values) {
+        printSanitized(messages, texts.get(key, values));
+        messages.flush();
+    }
+
+    /** Prints the remediations that the plan can request, with the lines that each would run or write. */
+    void printRemediations(List<Preflight.RemediationOffer> offers) {
+        for (Preflight.RemediationOffer offer : offers) {
+            printMessage("cli.mend", Map.of("id", offer.id(), "node", offer.node()));
+            offer.commands().forEach(line -> printMessage("cli.mend.line", Map.of("line", line)));
+        }
+    }
+
+    /**
+     * Prints a problem with all four of its parts, so that the user need not look anything up. CLI-specific wording
+     * replaces references to buttons. With {@code --json}, the problem is also printed as an event.
+     */
+    public void printProblem(Problem problem) {
+        if (json) {
+            printLine(new EventJson().toLine(Instant.now(), problem));
+        }
+        ProblemText text = ProblemText.of(
+                problem.args().containsKey("code") ? problem : problem.withArg("code", "command-line"), texts);
+        String mark = switch (problem.severity()) {
+            case BLOCKING -> "✗";
+            case SHOULD_FIX -> "!";
+            case INFO -> "i";
+        };
+        printSanitized(
+                err,
+                mark + " " + text.title()
+                        + (problem.field() == null
+                                ? ""
+                                : "  [" + problem.field().path() + "]"));
+        printSanitized(err, "    " + texts.get("cli.found") + " " + text.found());
+        printSanitized(err, "    " + texts.get("cli.required") + " " + text.required());
+        printSanitized(err, "    " + texts.get("cli.why") + " " + text.why());
+        printSanitized(err, "    " + texts.get("cli.fix") + " " + text.fix());
+        if (!problem.detail().isBlank() && !text.found().contains(problem.detail())) {
+            printSanitized(err, "    " + problem.detail().replace("\n", "\n    "));
+        }
+        err.flush();
+    }
+
+    /** Replaces control characters, because the text can contain output from nodes and pods. */
+    private static void printSanitized(PrintWriter writer, String text) {
+        writer.println(TerminalSanitizer.sanitize(text));
+    }
+}

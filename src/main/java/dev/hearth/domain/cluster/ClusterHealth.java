@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.cluster;
+
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The observed health of a cluster, independent of its plan.
+ *
+ * @param apiReachable whether the API server is reachable at the VIP
+ * @param servers all etcd members, healthy or not
+ * @param healthyMembers the number of etcd members that are up and voting
+ * @param notReadyNodes names of the nodes that are not Ready
+ * @param ingressReachable whether the ingress IP responds; true if there is no ingress yet
+ * @param workloads workload counts by component
+ * @param expiringCertificates expiry dates of certificates that are overdue for renewal; empty while renewal works
+ */
+public record ClusterHealth(
+        boolean apiReachable,
+        Quorum servers,
+        int healthyMembers,
+        Set<String> notReadyNodes,
+        boolean ingressReachable,
+        Map<String, Workloads> workloads,
+        Map<CertificateKind, LocalDate> expiringCertificates) {
+    public ClusterHealth {
+        notReadyNodes = Set.copyOf(notReadyNodes);
+        workloads = Map.copyOf(workloads);
+        expiringCertificates = Map.copyOf(expiringCertificates);
+    }
+
+    /** Creates a health report without overdue certificates. */
+    public ClusterHealth(
+            boolean apiReachable,
+            Quorum servers,
+            int healthyMembers,
+            Set<String> notReadyNodes,
+            boolean ingressReachable,
+            Map<String, Workloads> workloads) {
+        this(apiReachable, servers, healthyMembers, notReadyNodes, ingressReachable, workloads, Map.of());
+    }
+
+    /** Returns a copy with a different set of available members. */
+    public ClusterHealth withMembers(int newHealthyMembers, Set<String> newNotReadyNodes) {
+        return new ClusterHealth(
+                apiReachable,
+                servers,
+                newHealthyMembers,
+                newNotReadyNodes,
+                ingressReachable,
+                workloads,
+                expiringCertificates);
+    }
+
+    /**
+     * Counts the Deployments, StatefulSets and DaemonSets of a component.
+     *
+     * @param ready how many of them have all their pods ready
+     */
+    public record Workloads(int ready, int total) {}
+
+    /** The purpose of a certificate. */
+    public enum CertificateKind {
+        PAGES,
+        /** The certificates that k3s issues for its own components. */
+        K3S
+    }
+
+    /** The overall health of a cluster. */
+    public enum Level {
+        HEALTHY,
+        /** Something is down or has drifted, but the cluster still serves requests. */
+        DEGRADED,
+        /** The API server or the ingress is unreachable. */
+        BROKEN
+    }
+
+    /**
+     * Returns the overall health.
+     *
+     * @param inSync whether everything that was checked matches the plan
+     */
+    public Level level(boolean inSync) {
+        if (!apiReachable || !ingressReachable) {
+            return Level.BROKEN;
+        }
+        boolean fullyHealthy = expiringCertificates.isEmpty()
+                && notReadyNodes.isEmpty()
+                && healthyMembers == servers.servers()
+                && workloads.values().stream().allMatch(counts -> counts.ready() == counts.total());
+        return inSync && fullyHealthy ? Level.HEALTHY : Level.DEGRADED;
+    }
+
+    /**
+     * Returns how many more servers may fail before the API stops accepting writes. The result is negative if quorum is
+     * already lost.
+     */
+    public int remainingFaultTolerance() {
+        return servers.remainingFaultTolerance(healthyMembers);
+    }
+}

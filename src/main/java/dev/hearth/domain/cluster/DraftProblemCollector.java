@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.cluster;
+
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.SecretMasker;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Collects the problems of a draft. Duplicate problems at the same field are kept once. */
+final class DraftProblemCollector {
+    /** Input can have any length; this many characters are enough to recognize it. */
+    private static final int MAX_DISPLAY_LENGTH = 120;
+
+    private final Set<Problem> problems = new LinkedHashSet<>();
+
+    void add(FieldPath field, Problem problem) {
+        problems.add(problem.withField(field));
+    }
+
+    void addEmpty(FieldPath field) {
+        add(
+                field,
+                Problem.blocking(
+                        ProblemCode.FIELD_EMPTY,
+                        Map.of("field", "@field." + field.path().replaceAll("\\[[0-9]+]", ""))));
+    }
+
+    /**
+     * Reports an invalid value.
+     *
+     * @param formatKey key of the text that describes the required format, without the {@code shape.} prefix
+     */
+    void addInvalid(FieldPath field, String found, String formatKey) {
+        add(
+                field,
+                Problem.blocking(
+                        ProblemCode.FIELD_INVALID,
+                        Map.of("found", abbreviate(found), "required", "@shape." + formatKey)));
+    }
+
+    /** Parses a value that may be empty. */
+    <T> Optional<T> parseOptional(FieldPath field, String text, String formatKey, Function<String, Optional<T>> parse) {
+        if (text.isBlank()) {
+            return Optional.empty();
+        }
+        Optional<T> parsed = parse.apply(text.strip());
+        if (parsed.isEmpty()) {
+            addInvalid(field, text, formatKey);
+        }
+        return parsed;
+    }
+
+    /** Parses a value that must not be empty. */
+    <T> Optional<T> parseRequired(FieldPath field, String text, String formatKey, Function<String, Optional<T>> parse) {
+        if (text.isBlank()) {
+            addEmpty(field);
+        }
+        return parseOptional(field, text, formatKey, parse);
+    }
+
+    /** Parses a yes-or-no value that defaults to no. */
+    Optional<Boolean> parseBoolean(FieldPath field, String text) {
+        return text.isBlank()
+                ? Optional.of(false)
+                : parseOptional(
+                                field,
+                                text,
+                                "yes-or-no",
+                                word -> SshSettingsParser.oneOf(word, "yes", "no", "true", "false"))
+                        .map(word -> word.equals("yes") || word.equals("true"));
+    }
+
+    List<Problem> all() {
+        return List.copyOf(problems);
+    }
+
+    boolean hasBlocking() {
+        return problems.stream().anyMatch(Problem::isBlocking);
+    }
+
+    static String abbreviate(String text) {
+        String stripped = SecretMasker.maskUrlCredentials(text.strip());
+        return stripped.length() <= MAX_DISPLAY_LENGTH ? stripped : stripped.substring(0, MAX_DISPLAY_LENGTH) + "…";
+    }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.cluster;
+
+import java.time.Instant;
+import java.util.Locale;
+
+/**
+ * An etcd snapshot file on a server, or the server's current etcd data.
+ *
+ * @param node name of the server that stores it
+ * @param createdAt the creation time according to that server's clock
+ */
+public record EtcdSnapshot(String node, String name, long bytes, Instant createdAt) {
+    /** The name prefix of snapshots taken by Hearth. */
+    public static final String HEARTH_PREFIX = "hearth-";
+
+    /** How a snapshot was created, derived from its name (k3s documentation, "k3s etcd-snapshot"). */
+    public enum Origin {
+        /** Not a file but the server's current data. */
+        NOW,
+        SCHEDULE,
+        HEARTH,
+        HAND;
+
+        /** Returns the id used in text keys ({@code snapshot.by.<id>}). */
+        public String id() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** Returns the pseudo snapshot name for a server's current data. No snapshot file name contains an @. */
+    public static String currentStateName(String node) {
+        return "now@" + node;
+    }
+
+    public Origin origin() {
+        return name.equals(currentStateName(node))
+                ? Origin.NOW
+                : name.startsWith("etcd-snapshot-")
+                        ? Origin.SCHEDULE
+                        : name.startsWith(HEARTH_PREFIX) ? Origin.HEARTH : Origin.HAND;
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.cluster;
+
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.problem.FieldPath;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Parses the settings of the repository that Argo CD syncs from. If the kind is not set, it is inferred from the
+ * location.
+ */
+record GitDraftParser(ClusterDraft.Git input, DraftProblemCollector problems) {
+    private static final Pattern SSH =
+            Pattern.compile("ssh://([A-Za-z0-9_][A-Za-z0-9_.-]*@)?[A-Za-z0-9.-]+(:[0-9]{1,5})?/[^\\s]+");
+    private static final Pattern BRANCH = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*(/[A-Za-z0-9_][A-Za-z0-9_.-]*)*");
+
+    Optional<GitTarget> parse() {
+        Optional<String> kind = input.kind().isBlank()
+                ? Optional.of(inferKind())
+                : problems.parseOptional(
+                        field("kind"),
+                        input.kind(),
+                        "git-kind",
+                        text -> SshSettingsParser.oneOf(text, "none", "folder", "ssh", "https"));
+        return kind.flatMap(name -> switch (name) {
+            case "ssh" -> parseSsh();
+            case "https" -> parseHttps();
+            case "folder" ->
+                problems.parseRequired(field("place"), input.location(), "path", FieldValidators::path)
+                        .map(GitTarget.Folder::new);
+            default -> Optional.of(new GitTarget.None());
+        });
+    }
+
+    private String inferKind() {
+        String location = input.location().strip();
+        if (location.isEmpty()) {
+            return "none";
+        }
+        return GitTarget.isScpStyle(location) || location.startsWith("ssh://")
+                ? "ssh"
+                : location.contains("://") ? "https" : "folder";
+    }
+
+    private Optional<GitTarget> parseSsh() {
+        Optional<String> key = problems.parseOptional(field("key"), input.key(), "path", FieldValidators::path);
+        Optional<String> url = problems.parseRequired(
+                field("place"),
+                input.location(),
+                "ssh-url",
+                text -> Optional.of(text)
+                        .filter(value -> GitTarget.isScpStyle(value)
+                                || SSH.matcher(value).matches()));
+        return url.flatMap(location -> parseBranch().map(name -> new GitTarget.Ssh(location, name, key.orElse(null))));
+    }
+
+    private Optional<GitTarget> parseHttps() {
+        Optional<String> user = input.user().isBlank()
+                ? Optional.of("git")
+                : problems.parseOptional(field("user"), input.user(), "user", FieldValidators::user);
+        Optional<String> url = problems.parseRequired(
+                field("place"),
+                input.location(),
+                "https-url",
+                text -> FieldValidators.httpUrl(text).filter(value -> value.startsWith("https://")));
+        Optional<String> ca = problems.parseOptional(field("ca"), input.ca(), "pem", FieldValidators::pem);
+        return url.flatMap(location -> user.flatMap(
+                name -> parseBranch().map(branch -> new GitTarget.Https(location, branch, name, ca.orElse(null)))));
+    }
+
+    /** Parses the branch name. It accepts a subset of git-check-ref-format that is sufficient for Hearth's branches. */
+    private Optional<String> parseBranch() {
+        return input.branch().isBlank()
+                ? Optional.of("main")
+                : problems.parseOptional(
+                        field("branch"),
+                        input.branch(),
+                        "branch",
+                        text -> Optional.of(text)
+                                .filter(value -> BRANCH.matcher(value).matches()
+                                        && !value.contains("..")
+                                        && !value.endsWith(".lock")));
+    }
+
+    private static FieldPath field(String key) {
+        return FieldPath.of("git." + key);
+    }
+}

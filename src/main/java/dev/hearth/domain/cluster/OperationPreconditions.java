@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.cluster;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Preconditions for operations on an existing cluster that can be checked from the plan alone, without contacting the
+ * cluster. Each check returns the problem that prevents the operation, if any.
+ */
+public final class OperationPreconditions {
+    private OperationPreconditions() {}
+
+    public static Optional<Problem> checkNodeRemoval(ClusterSpec spec, String name) {
+        Optional<NodeSpec> target =
+                spec.nodes().stream().filter(node -> node.name().equals(name)).findFirst();
+        if (target.isEmpty()) {
+            return Optional.of(Problem.blocking(
+                    ProblemCode.NODE_NOT_IN_PLAN,
+                    Map.of(
+                            "found",
+                            name,
+                            "nodes",
+                            spec.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", ")))));
+        }
+        if (spec.servers().size() > 1 && spec.apiNode().equals(target)) {
+            return Optional.of(Problem.blocking(
+                    ProblemCode.API_AT_NODE,
+                    Map.of("node", name, "address", spec.addresses().vip().toString())));
+        }
+        Optional<Problem> adoptedProblem = checkNotAdopted(List.of(target.get()));
+        if (adoptedProblem.isPresent()) {
+            return adoptedProblem;
+        }
+        return spec.servers().equals(List.of(target.get()))
+                ? Optional.of(Problem.blocking(ProblemCode.LAST_SERVER, Map.of("node", name)))
+                : Optional.empty();
+    }
+
+    /** Checks an operation that changes every node. */
+    public static Optional<Problem> checkClusterWideChange(ClusterSpec spec) {
+        return checkNotAdopted(spec.nodes());
+    }
+
+    /** Rejects adopted nodes, because Hearth does not know their full configuration. */
+    private static Optional<Problem> checkNotAdopted(List<NodeSpec> nodes) {
+        return nodes.stream()
+                .filter(NodeSpec::adopted)
+                .findFirst()
+                .map(node -> Problem.blocking(
+                        ProblemCode.ADOPTED_NODE_STAYS,
+                        Map.of("node", node.name(), "found", node.access().host())));
+    }
+
+    public static Optional<Problem> checkFailoverTest(ClusterSpec spec) {
+        Optional<NodeSpec> apiNode = spec.apiNode();
+        if (apiNode.isPresent()) {
+            return Optional.of(Problem.blocking(
+                    ProblemCode.DRILL_NO_VIP,
+                    Map.of(
+                            "node",
+                            apiNode.get().name(),
+                            "address",
+                            spec.addresses().vip().toString())));
+        }
+        return spec.servers().size() < 2
+                ? Optional.of(Problem.blocking(
+                        ProblemCode.DRILL_ONE_SERVER,
+                        Map.of("servers", String.valueOf(spec.servers().size()))))
+                : Optional.empty();
+    }
+
+    /**
+     * Checks that the sealing key can be rotated. Only a cluster with the platform has a recovery kit to store the key
+     * in.
+     */
+    public static Optional<Problem> checkSealingKeyRotation(ClusterSpec spec) {
+        return spec.platform() == null
+                ? Optional.of(Problem.blocking(ProblemCode.SEALING_KEY_UNPLANNED, Map.of("name", spec.name())))
+                : Optional.empty();
+    }
+
+    /**
+     * Checks that the user confirmed the operation by repeating the name.
+     *
+     * @param confirmation the text that the user entered; null if none
+     */
+    public static Optional<Problem> checkConfirmation(@Nullable String confirmation, String name) {
+        return name.equals(confirmation)
+                ? Optional.empty()
+                : Optional.of(Problem.blocking(
+                        ProblemCode.CONFIRMATION_MISSING,
+                        Map.of(
+                                "found",
+                                confirmation == null || confirmation.isEmpty() ? "-" : confirmation,
+                                "required",
+                                name)));
+    }
+}

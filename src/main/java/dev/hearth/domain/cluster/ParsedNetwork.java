@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.cluster;
+
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.Cidr;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The valid parts of a draft's network settings.
+ *
+ * @param subnet the subnet with any host bits cleared
+ * @param traefik the ingress IP; defaults to the first IP of the pool
+ */
+record ParsedNetwork(
+        Optional<Cidr> subnet,
+        Optional<Ipv4> gateway,
+        List<Ipv4> dns,
+        Optional<AddressRange> dhcp,
+        Optional<Ipv4> vip,
+        Optional<AddressRange> pool,
+        Optional<Ipv4> traefik,
+        Optional<String> apiName,
+        Optional<AddressRange> reserved) {
+
+    /**
+     * The private ranges of RFC 1918, and the shared range of RFC 6598, which is not reachable from the internet
+     * either.
+     */
+    private static final List<Cidr> PRIVATE_RANGES = Stream.of(
+                    "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
+            .map(Cidr::of)
+            .toList();
+    /** "This network", loopback, multicast and reserved ranges (RFC 6890). No host has such an address. */
+    private static final List<Cidr> NON_HOST_RANGES =
+            Stream.of("0.0.0.0/8", "127.0.0.0/8", "224.0.0.0/3").map(Cidr::of).toList();
+
+    static ParsedNetwork parse(ClusterDraft.Network input, DraftProblemCollector problems) {
+        Optional<Cidr> subnet = parseSubnet(input.subnet(), problems);
+        Optional<Ipv4> gateway = problems.parseOptional(field("gateway"), input.gateway(), "ipv4", Ipv4::parse);
+        List<Ipv4> dns = parseDns(input.dns(), problems);
+        Optional<AddressRange> dhcp = problems.parseOptional(field("dhcp"), input.dhcp(), "range", AddressRange::parse);
+        Optional<Ipv4> vip = problems.parseRequired(field("vip"), input.vip(), "ipv4", Ipv4::parse);
+        Optional<AddressRange> pool = problems.parseRequired(field("pool"), input.pool(), "range", AddressRange::parse);
+        Optional<Ipv4> traefik = input.traefik().isBlank()
+                ? pool.map(AddressRange::first)
+                : problems.parseOptional(field("traefik"), input.traefik(), "ipv4", Ipv4::parse);
+        Optional<String> apiName =
+                problems.parseOptional(field("api-name"), input.apiName(), "host-name", FieldValidators::hostName);
+        Optional<AddressRange> reserved =
+                problems.parseOptional(field("reserved"), input.reserved(), "range", AddressRange::parse);
+        return new ParsedNetwork(subnet, gateway, dns, dhcp, vip, pool, traefik, apiName, reserved);
+    }
+
+    private static FieldPath field(String key) {
+        return FieldPath.of("network." + key);
+    }
+
+    private static Optional<Cidr> parseSubnet(String input, DraftProblemCollector problems) {
+        FieldPath field = field("subnet");
+        Optional<Cidr> subnet = problems.parseRequired(
+                field,
+                input,
+                "subnet",
+                text -> Cidr.parseLenient(text)
+                        .filter(cidr -> NON_HOST_RANGES.stream().noneMatch(cidr::overlaps)));
+        subnet.ifPresent(cidr -> {
+            if (Cidr.parse(input).isEmpty()) {
+                problems.add(
+                        field,
+                        Problem.blocking(
+                                ProblemCode.SUBNET_HOST_BITS,
+                                Map.of("found", input.strip(), "suggestion", cidr.toString())));
+            }
+            if (cidr.prefix() < 16 || cidr.prefix() > 30) {
+                problems.add(field, Problem.blocking(ProblemCode.SUBNET_SIZE, Map.of("found", cidr.toString())));
+            } else if (PRIVATE_RANGES.stream()
+                    .noneMatch(privateRange -> privateRange.range().contains(cidr.range()))) {
+                problems.add(field, Problem.warning(ProblemCode.SUBNET_PUBLIC, Map.of("found", cidr.toString())));
+            }
+        });
+        return subnet;
+    }
+
+    private static List<Ipv4> parseDns(String input, DraftProblemCollector problems) {
+        List<Ipv4> servers = new ArrayList<>();
+        for (String text : input.split("[,;\\s]+", -1)) {
+            problems.parseOptional(field("dns"), text, "dns", Ipv4::parse).ifPresent(servers::add);
+        }
+        return servers;
+    }
+}

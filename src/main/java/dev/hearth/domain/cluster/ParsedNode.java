@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.cluster;
+
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.FieldPath;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The valid parts of one node of a draft.
+ *
+ * @param owner the node's label on the address map; unique even if names are missing or duplicated
+ * @param addressField the field that contains its IP address
+ * @param role empty if it is neither server nor agent
+ * @param spec empty if a required value is invalid
+ */
+record ParsedNode(
+        int index,
+        AddressOwner owner,
+        FieldPath addressField,
+        Optional<Ipv4> address,
+        Optional<NodeRole> role,
+        Optional<SshAccess> access,
+        Optional<NodeSpec> spec) {
+
+    static java.util.List<ParsedNode> parseAll(ClusterDraft draft, DraftProblemCollector problems) {
+        Set<String> labels = new HashSet<>();
+        java.util.List<ParsedNode> nodes = new java.util.ArrayList<>();
+        for (int index = 0; index < draft.nodes().size(); index++) {
+            nodes.add(parse(index, draft.nodes().get(index), draft.ssh(), labels, problems));
+        }
+        return nodes;
+    }
+
+    private static ParsedNode parse(
+            int index,
+            ClusterDraft.Node input,
+            ClusterDraft.Ssh shared,
+            Set<String> labels,
+            DraftProblemCollector problems) {
+        Optional<Boolean> adopted = problems.parseBoolean(FieldPath.node(index, "adopted"), input.adopted());
+        FieldPath nameField = FieldPath.node(index, "name");
+        Optional<String> name = adopted.orElse(false)
+                ? problems.parseRequired(nameField, input.name(), "subdomain", FieldValidators::subdomain)
+                : problems.parseRequired(nameField, input.name(), "label", FieldValidators::label);
+        Optional<String> host =
+                problems.parseRequired(FieldPath.node(index, "host"), input.host(), "host", FieldValidators::host);
+        FieldPath addressField = FieldPath.node(index, input.address().isBlank() ? "host" : "address");
+        Optional<Ipv4> address = parseAddress(index, input, host, problems);
+        Optional<NodeRole> role = input.role().isBlank()
+                ? Optional.of(NodeRole.SERVER)
+                : problems.parseOptional(FieldPath.node(index, "role"), input.role(), "role", ParsedNode::parseRole);
+        Optional<String> device = problems.parseOptional(
+                FieldPath.node(index, "interface"),
+                input.networkInterface(),
+                "interface",
+                FieldValidators::interfaceName);
+        SshSettingsParser.validate("nodes[" + index + "].ssh.", input.ssh(), problems);
+        ClusterDraft.Ssh merged = SshSettingsParser.merge(shared, input.ssh());
+        if (merged.user().isEmpty()) {
+            problems.addEmpty(FieldPath.of("ssh.user"));
+        }
+        Optional<SshAccess> access =
+                name.flatMap(node -> host.flatMap(target -> SshSettingsParser.toAccess(node, target, merged)));
+        Optional<NodeSpec> spec =
+                access.flatMap(sshAccess -> address.flatMap(ip -> role.flatMap(nodeRole -> adopted.map(isAdopted ->
+                        new NodeSpec(name.orElseThrow(), nodeRole, sshAccess, ip, device.orElse(null), isAdopted)))));
+        return new ParsedNode(
+                index, AddressOwner.node(uniqueLabel(index, input, labels)), addressField, address, role, access, spec);
+    }
+
+    /**
+     * Returns the explicit address, or the host if that is an IP address. A host name alone does not identify the
+     * node's LAN IP.
+     */
+    private static Optional<Ipv4> parseAddress(
+            int index, ClusterDraft.Node input, Optional<String> host, DraftProblemCollector problems) {
+        Optional<Ipv4> explicit =
+                problems.parseOptional(FieldPath.node(index, "address"), input.address(), "ipv4", Ipv4::parse);
+        if (!input.address().isBlank()) {
+            return explicit;
+        }
+        Optional<Ipv4> hostIp = host.flatMap(Ipv4::parse);
+        if (host.isPresent() && hostIp.isEmpty()) {
+            problems.addEmpty(FieldPath.node(index, "address"));
+        }
+        return hostIp;
+    }
+
+    private static Optional<NodeRole> parseRole(String text) {
+        return SshSettingsParser.oneOf(text, "server", "agent")
+                .map(value -> value.equals("agent") ? NodeRole.AGENT : NodeRole.SERVER);
+    }
+
+    private static String uniqueLabel(int index, ClusterDraft.Node input, Set<String> labels) {
+        String position = "#" + (index + 1);
+        String label = !input.name().isBlank()
+                ? input.name().strip()
+                : !input.host().isBlank() ? input.host().strip() : position;
+        label = DraftProblemCollector.abbreviate(label);
+        while (!labels.add(label)) {
+            label += " " + position;
+        }
+        return label;
+    }
+}

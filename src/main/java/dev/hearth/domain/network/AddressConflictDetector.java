@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.network;
+
+import dev.hearth.domain.network.AddressOwner.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds address conflicts. Roles that one machine can combine do not conflict: the router is often a DNS server, and
+ * Hearth may run on a node. A router never leases its own IP or reserved IPs, whatever its DHCP range is; a preflight
+ * check asks whether a node has a reservation. A workstation or DNS server may hold any lease.
+ */
+final class AddressConflictDetector {
+    private static final Set<Kind> SECONDARY_ROLES = EnumSet.of(Kind.DNS, Kind.DESKTOP);
+    private static final Set<Kind> EXISTING_ON_LAN =
+            EnumSet.of(Kind.DNS, Kind.DESKTOP, Kind.GATEWAY, Kind.NODE, Kind.DHCP);
+
+    /** The addresses that the cluster takes. They must not be in the reserved range. */
+    private static final Set<Kind> PLANNED = EnumSet.of(Kind.VIP, Kind.POOL, Kind.TRAEFIK);
+
+    private final Cidr subnet;
+    private final List<AddressConflict> conflicts = new ArrayList<>();
+
+    private AddressConflictDetector(Cidr subnet) {
+        this.subnet = subnet;
+    }
+
+    static List<AddressConflict> detect(AddressClaims claims) {
+        AddressConflictDetector detector = new AddressConflictDetector(claims.subnet());
+        detector.checkOverlaps(claims);
+        claims.list().forEach(detector::checkInsideSubnet);
+        detector.checkClusterNetworks(AddressOwner.SUBNET, claims.subnet().range());
+        detector.checkTraefik(claims);
+        return detector.conflicts.stream().sorted().toList();
+    }
+
+    /**
+     * Checks pairs of claims. When sorted by first address, a claim can overlap only those that start before it ends.
+     */
+    private void checkOverlaps(AddressClaims claims) {
+        List<AddressClaim> sorted = new ArrayList<>(claims.list());
+        subnet.broadcast().ifPresent(broadcast -> {
+            sorted.add(AddressClaim.of(AddressOwner.NETWORK, subnet.first()));
+            sorted.add(AddressClaim.of(AddressOwner.BROADCAST, broadcast));
+        });
+        sorted.sort(Comparator.comparing(claim -> claim.addresses().first()));
+        for (int i = 0; i < sorted.size(); i++) {
+            AddressClaim first = sorted.get(i);
+            for (int j = i + 1; j < sorted.size(); j++) {
+                Optional<AddressRange> shared =
+                        first.addresses().intersection(sorted.get(j).addresses());
+                if (shared.isEmpty()) {
+                    break;
+                }
+                checkPair(first.owner(), sorted.get(j).owner(), shared.get());
+            }
+        }
+    }
+
+    private void checkPair(AddressOwner first, AddressOwner second, AddressRange shared) {
+        Set<Kind> kinds = EnumSet.of(first.kind(), second.kind());
+        if (!mayShare(first.kind(), second.kind())) {
+            ConflictCode code = kinds.contains(Kind.NETWORK)
+                    ? ConflictCode.ON_NETWORK_ADDRESS
+                    : kinds.contains(Kind.BROADCAST) ? ConflictCode.ON_BROADCAST_ADDRESS : ConflictCode.OVERLAP;
+            conflicts.add(AddressConflict.between(code, first, second, shared));
+        }
+    }
+
+    private static boolean mayShare(Kind first, Kind second) {
+        Set<Kind> kinds = EnumSet.of(first, second);
+        if (kinds.contains(Kind.RESERVED)) {
+            return !PLANNED.contains(first) && !PLANNED.contains(second);
+        }
+        boolean sameMachine = (SECONDARY_ROLES.contains(first) && EXISTING_ON_LAN.contains(second))
+                || (SECONDARY_ROLES.contains(second) && EXISTING_ON_LAN.contains(first));
+        boolean excludedByRouter = kinds.contains(Kind.DHCP)
+                && (kinds.contains(Kind.GATEWAY)
+                        || kinds.contains(Kind.NODE)
+                        || kinds.contains(Kind.NETWORK)
+                        || kinds.contains(Kind.BROADCAST));
+        return sameMachine || excludedByRouter || kinds.equals(EnumSet.of(Kind.TRAEFIK, Kind.POOL));
+    }
+
+    private void checkInsideSubnet(AddressClaim claim) {
+        List<AddressRange> outside = claim.addresses().minus(subnet.range());
+        if (outside.isEmpty()) {
+            return;
+        }
+        if (!SECONDARY_ROLES.contains(claim.owner().kind())) {
+            AddressRange affected = outside.size() == 1 ? outside.getFirst() : claim.addresses();
+            conflicts.add(
+                    AddressConflict.between(ConflictCode.OUTSIDE_SUBNET, claim.owner(), AddressOwner.SUBNET, affected));
+        }
+        checkClusterNetworks(claim.owner(), claim.addresses());
+    }
+
+    private void checkClusterNetworks(AddressOwner owner, AddressRange addresses) {
+        addresses
+                .intersection(AddressPlan.PODS.range())
+                .ifPresent(affected -> conflicts.add(
+                        AddressConflict.between(ConflictCode.CLUSTER_NETWORK, owner, AddressOwner.PODS, affected)));
+        addresses
+                .intersection(AddressPlan.SERVICES.range())
+                .ifPresent(affected -> conflicts.add(
+                        AddressConflict.between(ConflictCode.CLUSTER_NETWORK, owner, AddressOwner.SERVICES, affected)));
+    }
+
+    private void checkTraefik(AddressClaims claims) {
+        Optional<AddressRange> pool = claims.of(AddressOwner.POOL);
+        Optional<AddressRange> traefik = claims.of(AddressOwner.TRAEFIK);
+        if (pool.isEmpty() || traefik.isEmpty()) {
+            return;
+        }
+        if (!pool.get().contains(traefik.get())) {
+            conflicts.add(new AddressConflict(
+                    ConflictCode.TRAEFIK_OUTSIDE_POOL, AddressOwner.TRAEFIK, AddressOwner.POOL, traefik.get()));
+        } else if (pool.get().size() < AddressPlan.minPoolSize(subnet)) {
+            conflicts.add(new AddressConflict(
+                    ConflictCode.POOL_TOO_SMALL, AddressOwner.TRAEFIK, AddressOwner.POOL, pool.get()));
+        }
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.platform;
+
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads and writes the cluster name in the marker file that Hearth keeps in its Git branch. Two clusters must never
+ * sync from the same files.
+ */
+public final class GitOwnershipMarker {
+    public static final String FILE = ".hearth";
+    /**
+     * Precedes, in a step's evidence, the list of user-modified files whose workloads keep a different image than
+     * planned. The user must decide about those.
+     */
+    public static final String IMAGE_DRIFT_PREFIX = "with another image than planned: ";
+
+    private static final String CLUSTER_PREFIX = "# Cluster: ";
+
+    private GitOwnershipMarker() {}
+
+    /** Returns the files and their planned images from a step's evidence, or empty if there are none. */
+    public static Optional<String> findImageDrift(String evidence) {
+        int index = evidence.indexOf(IMAGE_DRIFT_PREFIX);
+        return index < 0 ? Optional.empty() : Optional.of(evidence.substring(index + IMAGE_DRIFT_PREFIX.length()));
+    }
+
+    public static String formatClusterLine(String cluster) {
+        return CLUSTER_PREFIX + cluster + "\n";
+    }
+
+    /**
+     * Returns the cluster named in the marker file, or empty if there is no file or it is an older one without a name.
+     */
+    public static Optional<String> findOwner(Map<String, String> files) {
+        return files.getOrDefault(FILE, "")
+                .lines()
+                .filter(line -> line.startsWith(CLUSTER_PREFIX))
+                .map(line -> line.substring(CLUSTER_PREFIX.length()).strip())
+                .findFirst();
+    }
+
+    /**
+     * Returns the cluster that owns the branch if it is not the given one. A marker without a name counts as this
+     * cluster's, because a cluster that already syncs from the branch must not lose it after a Hearth upgrade.
+     */
+    public static Optional<String> findOtherOwner(Map<String, String> files, String cluster) {
+        return findOwner(files).filter(name -> !name.equals(cluster));
+    }
+}

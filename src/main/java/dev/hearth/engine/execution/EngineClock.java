@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.execution;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/** The engine's time source. Practice mode speeds it up, and tests control it. */
+public interface EngineClock {
+    Instant now();
+
+    /**
+     * Returns the time since an arbitrary origin. Use it to measure durations, because the wall clock jumps when it is
+     * corrected or the machine sleeps.
+     */
+    default Duration elapsed() {
+        return Duration.between(Instant.EPOCH, now());
+    }
+
+    void sleep(Duration duration) throws InterruptedException;
+
+    /** Returns the system clock. */
+    static EngineClock system() {
+        long startNanos = System.nanoTime();
+        return new EngineClock() {
+            @Override
+            public Instant now() {
+                return Instant.now();
+            }
+
+            @Override
+            public Duration elapsed() {
+                return Duration.ofNanos(System.nanoTime() - startNanos);
+            }
+
+            @Override
+            public void sleep(Duration duration) throws InterruptedException {
+                Thread.sleep(duration);
+            }
+        };
+    }
+}

@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.execution;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.state.RunEvent;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Paces one polling loop of a step, enforces its timeout and reports its status. */
+final class Poller {
+    private static final Duration REPEAT_REPORT_INTERVAL = Duration.ofSeconds(1);
+    private final StepInfo info;
+    private final Duration timeout;
+    private final EngineClock clock;
+    private final CoordinatorChannel channel;
+    private Duration lastProbeAt;
+    private Duration waited = Duration.ZERO;
+    private int probeCount;
+    private String lastStatus = "";
+    private Optional<Problem> lastSuspectedCause = Optional.empty();
+    private Duration lastReportAt = Duration.ZERO;
+
+    Poller(StepInfo info, Duration timeout, EngineClock clock, CoordinatorChannel channel) {
+        this.info = info;
+        this.timeout = timeout;
+        this.clock = clock;
+        this.channel = channel;
+        this.lastProbeAt = clock.elapsed();
+    }
+
+    /**
+     * Reports the status and sleeps until the next probe is due. Returns false if the timeout has expired.
+     *
+     * @param reason the result of the last probe; a leading poll target is removed so that it is not shown twice
+     * @param suspectedCause the suspected cause of the delay
+     */
+    boolean awaitNextPoll(String reason, Optional<Problem> suspectedCause) throws InterruptedException {
+        String targetPrefix = info.retryPolicy().pollTarget() + " ";
+        String status = reason.startsWith(targetPrefix) ? reason.substring(targetPrefix.length()) : reason;
+        probeCount++;
+        Duration now = clock.elapsed();
+        addWaitTime(now.minus(lastProbeAt));
+        lastProbeAt = now;
+        if (probeCount == 1
+                || !status.equals(lastStatus)
+                || !suspectedCause.equals(lastSuspectedCause)
+                || now.minus(lastReportAt).compareTo(REPEAT_REPORT_INTERVAL) >= 0) {
+            lastReportAt = now;
+            channel.send(new RunEvent.StepVerifying(
+                    info.id(),
+                    probeCount,
+                    info.retryPolicy().pollTarget(),
+                    status,
+                    waited,
+                    suspectedCause.orElse(null)));
+        }
+        lastStatus = status;
+        lastSuspectedCause = suspectedCause;
+        Duration remaining = timeout.minus(waited);
+        if (!remaining.isPositive()) {
+            return false;
+        }
+        Duration interval = info.retryPolicy().interval();
+        clock.sleep(remaining.compareTo(interval) < 0 ? remaining : interval);
+        return true;
+    }
+
+    /**
+     * Counts at most one interval plus half the timeout between two probes, because on some systems the clock keeps
+     * running during suspend.
+     */
+    private void addWaitTime(Duration sinceLastProbe) {
+        Duration cap = info.retryPolicy().interval().plus(timeout.dividedBy(2));
+        waited = waited.plus(sinceLastProbe.compareTo(cap) < 0 ? sinceLastProbe : cap);
+    }
+
+    Problem timeoutProblem() {
+        return Problem.blocking(
+                ProblemCode.STEP_TIMEOUT,
+                Map.of(
+                        "step",
+                        info.id().value(),
+                        "polled",
+                        info.retryPolicy().pollTarget(),
+                        "answer",
+                        lastStatus,
+                        "limit",
+                        timeout.toSeconds() + " s"));
+    }
+}

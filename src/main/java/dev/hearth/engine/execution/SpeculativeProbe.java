@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.execution;
+
+import dev.hearth.engine.plan.MissingOutputException;
+import dev.hearth.engine.plan.OutputKey;
+import dev.hearth.engine.plan.PredictedOutput;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepOutputs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * Probes a step before it is scheduled. Only a satisfied result is used. Any other result, or one that depends on
+ * unavailable outputs, is discarded and the step is probed again when it runs.
+ */
+final class SpeculativeProbe implements StepContext {
+    private final Step step;
+    private final StepOutputs outputs;
+    private final Map<OutputKey<?>, PredictedOutput> predictions;
+    private final RunEnvironment environment;
+    private final Runnable onFinished;
+    private final Thread thread;
+    private final CompletableFuture<Optional<ProbeResult.Satisfied>> result = new CompletableFuture<>();
+    private final List<String> logLines = new CopyOnWriteArrayList<>();
+    /** The outputs that the probe requested but that were not available. */
+    private final Set<OutputKey<?>> missingOutputs = ConcurrentHashMap.newKeySet();
+    /** The predicted outputs that the probe used. */
+    private final Set<PredictedOutput> usedPredictions = ConcurrentHashMap.newKeySet();
+
+    private final Set<StepId> reliedOn = ConcurrentHashMap.newKeySet();
+
+    private SpeculativeProbe(
+            Step step,
+            StepOutputs outputs,
+            Map<OutputKey<?>, PredictedOutput> predictions,
+            RunEnvironment environment,
+            Runnable onFinished) {
+        this.predictions = predictions;
+        this.onFinished = onFinished;
+        this.step = step;
+        this.outputs = outputs;
+        this.environment = environment;
+        this.thread = Thread.ofVirtual().name("scout").unstarted(this::runProbe);
+    }
+
+    /**
+     * Starts a speculative probe.
+     *
+     * @param predictions predictions of outputs that are not available yet; this probe's outputs are added to it
+     */
+    static SpeculativeProbe start(
+            Step step,
+            StepOutputs outputs,
+            Map<OutputKey<?>, PredictedOutput> predictions,
+            RunEnvironment environment,
+            Runnable onFinished) {
+        SpeculativeProbe speculativeProbe = new SpeculativeProbe(step, outputs, predictions, environment, onFinished);
+        speculativeProbe.thread.start();
+        return speculativeProbe;
+    }
+
+    private void runProbe() {
+        Optional<ProbeResult.Satisfied> satisfiedResult = Optional.empty();
+        try {
+            if (step.probe(this) instanceof ProbeResult.Satisfied satisfied
+                    && missingOutputs.isEmpty()
+                    && reliedOn.isEmpty()) {
+                satisfied.outputs().asPredictions().forEach(produced -> predictions.put(produced.key(), produced));
+                satisfiedResult = Optional.of(satisfied);
+            }
+        } catch (Exception | Error e) {
+            // The regular probe will hit the same failure and report it.
+        } finally {
+            result.complete(satisfiedResult);
+            onFinished.run();
+        }
+    }
+
+    /**
+     * Waits for the probe and returns its result if it is usable. An interrupt is forwarded to the probe.
+     *
+     * @param currentOutputs the outputs available when the step runs
+     */
+    Optional<ProbeResult.Satisfied> awaitResult(StepOutputs currentOutputs) throws InterruptedException {
+        try {
+            Optional<ProbeResult.Satisfied> satisfiedResult = result.get()
+                    .filter(satisfied ->
+                            usedPredictions.stream().allMatch(prediction -> prediction.isConfirmedBy(currentOutputs)));
+            satisfiedResult.ifPresent(satisfied ->
+                    logLines.forEach(line -> environment.log(step.info().id(), line)));
+            return satisfiedResult;
+        } catch (InterruptedException e) {
+            cancel();
+            throw e;
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    boolean isRunning() {
+        return !result.isDone();
+    }
+
+    /** Returns whether the probe aborted on missing outputs that are all available or predicted by now. */
+    boolean canRetry(StepOutputs currentOutputs) {
+        return result.isDone()
+                && reliedOn.isEmpty()
+                && !missingOutputs.isEmpty()
+                && missingOutputs.stream()
+                        .allMatch(key -> predictions.containsKey(key)
+                                || currentOutputs.find(key).isPresent());
+    }
+
+    void cancel() {
+        thread.interrupt();
+    }
+
+    /** Waits up to the limit for the probe to finish, which happens soon after cancellation. */
+    void join(Duration limit) throws InterruptedException {
+        thread.join(limit);
+    }
+
+    /**
+     * Aborts the speculative probe if the output is not available yet, because a result obtained without it would be
+     * discarded.
+     */
+    @Override
+    public <T> Optional<T> find(OutputKey<T> key) {
+        Optional<T> known = outputs.find(key);
+        if (known.isPresent()) {
+            return known;
+        }
+        PredictedOutput prediction = predictions.get(key);
+        if (prediction == null) {
+            missingOutputs.add(key);
+            throw new MissingOutputException(key);
+        }
+        usedPredictions.add(prediction);
+        return Optional.of(key.type().cast(prediction.value()));
+    }
+
+    /** Records the dependency. Its outcome is unknown at this point, so the result will be discarded. */
+    @Override
+    public void requireSucceeded(StepId dependency) {
+        reliedOn.add(dependency);
+    }
+
+    @Override
+    public boolean wasApplied() {
+        return false;
+    }
+
+    @Override
+    public void reportProgress(double fraction, String note) {
+        // Speculative probes are invisible to the user.
+    }
+
+    @Override
+    public void sleep(Duration duration) throws InterruptedException {
+        environment.clock().sleep(duration);
+    }
+
+    @Override
+    public Instant now() {
+        return environment.now();
+    }
+
+    @Override
+    public Duration elapsed() {
+        return environment.clock().elapsed();
+    }
+
+    @Override
+    public void log(String line) {
+        logLines.add(line);
+    }
+}

@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.execution;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.problem.StackTraceCode;
+import dev.hearth.engine.plan.MissingOutputException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.engine.plan.UnmetDependencyException;
+import dev.hearth.engine.state.RunEvent;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs one step on its own thread: probe, apply, and probe again until the step is satisfied or times out. */
+final class StepRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(StepRunner.class);
+    private static final Duration FIRST_PROBE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+    private static final int MAX_DETAIL_LENGTH = 500;
+    private final Step step;
+    private final StepInfo info;
+    private final StepOutputs outputs;
+    private final EngineClock clock;
+    private final RunningStepContext context;
+    private final CoordinatorChannel channel;
+    private final Optional<SpeculativeProbe> speculativeProbe;
+    private volatile boolean stopRequested;
+
+    /**
+     * Creates a runner.
+     *
+     * @param speculativeProbe the step's speculative probe, present only if the run has changed nothing since it
+     *     started
+     */
+    StepRunner(
+            Step step,
+            StepOutputs outputs,
+            EngineClock clock,
+            CoordinatorChannel channel,
+            Optional<SpeculativeProbe> speculativeProbe) {
+        this.step = step;
+        this.info = step.info();
+        this.outputs = outputs;
+        this.clock = clock;
+        this.channel = channel;
+        this.speculativeProbe = speculativeProbe;
+        this.context = new RunningStepContext(info.id(), outputs, clock, channel);
+    }
+
+    /**
+     * Marks the step as cancelled, so that any later failure counts as cancellation. The caller interrupts the thread.
+     */
+    void requestStop() {
+        stopRequested = true;
+    }
+
+    /** Runs the step. It never throws: it always returns a final event and leaves the thread's interrupt flag clear. */
+    StepResult run(RunEvent.Mode mode) {
+        StepResult result;
+        try {
+            result = mode == RunEvent.Mode.DRY_RUN ? dryRun() : apply();
+        } catch (ProblemException e) {
+            result = failed(e.problem());
+        } catch (UnmetDependencyException e) {
+            result = StepResult.of(
+                    stopRequested
+                            ? new RunEvent.StepCancelled(info.id())
+                            : new RunEvent.StepSkipped(info.id(), e.rootFailure()));
+        } catch (Throwable e) {
+            result = failed(toUnexpectedProblem(e));
+        }
+        Thread.interrupted();
+        return result;
+    }
+
+    private StepResult failed(Problem problem) {
+        if (stopRequested) {
+            LOG.info(
+                    "{} was told to stop and ended with {} {}",
+                    info.id(),
+                    problem.code().id(),
+                    problem.detail());
+            return StepResult.of(new RunEvent.StepCancelled(info.id()));
+        }
+        return StepResult.of(new RunEvent.StepFailed(info.id(), problem));
+    }
+
+    private Problem toUnexpectedProblem(Throwable thrown) {
+        if (!stopRequested) {
+            LOG.error("{} threw", info.id(), thrown);
+        }
+        String message = thrown.getClass().getName() + (thrown.getMessage() == null ? "" : ": " + thrown.getMessage());
+        return Problem.blocking(
+                        ProblemCode.UNEXPECTED, Map.of("step", info.id().value(), "code", StackTraceCode.of(thrown)))
+                .withDetail(message.length() > MAX_DETAIL_LENGTH ? message.substring(0, MAX_DETAIL_LENGTH) : message);
+    }
+
+    private StepResult dryRun() throws ProblemException, InterruptedException {
+        StepId id = info.id();
+        try {
+            return switch (firstProbe(true)) {
+                case ProbeResult.Satisfied probe ->
+                    new StepResult(new RunEvent.StepSatisfied(id, probe.evidence()), probe.outputs());
+                case ProbeResult.Needed probe ->
+                    StepResult.of(new RunEvent.StepWouldAct(id, probe.reason(), probe.changes(), false));
+                case ProbeResult.Stalled probe ->
+                    StepResult.of(new RunEvent.StepWouldAct(id, probe.reason(), List.of(), false));
+                case ProbeResult.Drifted probe ->
+                    StepResult.of(new RunEvent.StepWouldAct(id, probe.reason(), probe.repair(), true));
+                case ProbeResult.Unknown probe ->
+                    StepResult.of(new RunEvent.StepUnknown(id, probe.after().value(), probe.changes()));
+                case ProbeResult.Impossible probe -> failed(probe.problem());
+            };
+        } catch (MissingOutputException e) {
+            return StepResult.of(new RunEvent.StepUnknown(id, e.key().name(), step.plannedChanges()));
+        }
+    }
+
+    private StepResult apply() throws ProblemException, InterruptedException {
+        Duration started = clock.elapsed();
+        return switch (firstProbe(false)) {
+            case ProbeResult.Satisfied probe ->
+                new StepResult(new RunEvent.StepSatisfied(info.id(), probe.evidence()), probe.outputs());
+            case ProbeResult.Needed probe -> applyWithRetries(probe.reason(), probe.changes(), started);
+            case ProbeResult.Stalled probe -> applyWithRetries(probe.reason(), List.of(), started);
+            case ProbeResult.Drifted probe -> applyWithRetries(probe.reason(), probe.repair(), started);
+            case ProbeResult.Impossible probe -> failed(probe.problem());
+            case ProbeResult.Unknown probe -> throw new IllegalStateException("unknown after " + probe.after());
+        };
+    }
+
+    /**
+     * Probes until there is a result, retrying transient failures such as a busy server or a dropped connection for a
+     * limited time.
+     */
+    private ProbeResult firstProbe(boolean dryRun) throws ProblemException, InterruptedException {
+        if (speculativeProbe.isPresent()) {
+            Optional<ProbeResult.Satisfied> speculativeResult =
+                    speculativeProbe.get().awaitResult(outputs);
+            if (speculativeResult.isPresent()) {
+                return speculativeResult.get();
+            }
+        }
+        Duration limit = info.retryPolicy().timeout();
+        Poller poller = new Poller(
+                info, limit.compareTo(FIRST_PROBE_TIMEOUT) < 0 ? limit : FIRST_PROBE_TIMEOUT, clock, channel);
+        while (true) {
+            Optional<Problem> problem = Optional.empty();
+            String status;
+            try {
+                ProbeResult probe = step.probe(context);
+                if (dryRun || !(probe instanceof ProbeResult.Unknown)) {
+                    return probe;
+                }
+                status = probe.summary();
+            } catch (ProblemException e) {
+                if (e.problem().retry() != RetryHint.SOON) {
+                    throw e;
+                }
+                Optional<StepId> pendingDependency = dryRun ? channel.findPendingDependency() : Optional.empty();
+                if (pendingDependency.isPresent()) {
+                    return new ProbeResult.Unknown(pendingDependency.get(), List.of());
+                }
+                problem = Optional.of(e.problem());
+                status = e.problem().code().id();
+            }
+            throwIfCancelled();
+            if (!poller.awaitNextPoll(status, Optional.empty())) {
+                throw problem.orElseGet(poller::timeoutProblem).asException();
+            }
+        }
+    }
+
+    private StepResult applyWithRetries(String reason, List<PlannedChange> changes, Duration started)
+            throws ProblemException, InterruptedException {
+        throwIfCancelled();
+        for (int attempt = 1;
+                channel.awaitApplyPermit(new RunEvent.StepActing(info.id(), attempt, reason, changes));
+                attempt++) {
+            Optional<Problem> transientFailure = tryApply(attempt);
+            throwIfCancelled();
+            if (transientFailure.isEmpty()) {
+                return verify(started);
+            }
+            backOff(attempt, transientFailure.get());
+        }
+        return StepResult.of(new RunEvent.StepCancelled(info.id()));
+    }
+
+    /** Applies the step once and returns the problem if it is worth another attempt. */
+    private Optional<Problem> tryApply(int attempt) throws ProblemException, InterruptedException {
+        context.markApplied();
+        try {
+            step.apply(context);
+            return Optional.empty();
+        } catch (ProblemException e) {
+            if (e.problem().retry() != RetryHint.SOON
+                    || attempt >= info.retryPolicy().maxAttempts()) {
+                throw e;
+            }
+            return Optional.of(e.problem());
+        }
+    }
+
+    /** Sleeps with exponential backoff. */
+    private void backOff(int attempt, Problem transientFailure) throws InterruptedException {
+        Duration backoff = info.retryPolicy().interval().multipliedBy(1L << Math.min(attempt - 1, 16));
+        Duration bounded = backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF;
+        channel.log(transientFailure.code().id() + " " + transientFailure.args() + "; attempt " + (attempt + 1) + " of "
+                + info.retryPolicy().maxAttempts() + " in " + bounded.toMillis() + " ms");
+        clock.sleep(bounded);
+    }
+
+    private StepResult verify(Duration started) throws ProblemException, InterruptedException {
+        Poller poller = new Poller(info, info.retryPolicy().timeout(), clock, channel);
+        while (true) {
+            Optional<Problem> suspectedCause;
+            // A brief loss of connection is not shown as a cause. If it persists, the step fails with it.
+            Optional<Problem> reportedCause = Optional.empty();
+            String status;
+            try {
+                ProbeResult probe = step.probe(context);
+                if (probe instanceof ProbeResult.Satisfied satisfied) {
+                    Duration duration = clock.elapsed().minus(started);
+                    return new StepResult(
+                            new RunEvent.StepDone(info.id(), satisfied.evidence(), duration), satisfied.outputs());
+                }
+                if (probe instanceof ProbeResult.Impossible impossible) {
+                    return failed(impossible.problem());
+                }
+                suspectedCause = probe instanceof ProbeResult.Stalled hindered
+                        ? Optional.of(hindered.suspectedCause())
+                        : Optional.empty();
+                reportedCause = suspectedCause;
+                status = probe.summary();
+            } catch (ProblemException e) {
+                if (e.problem().retry() != RetryHint.SOON) {
+                    throw e;
+                }
+                suspectedCause = Optional.of(e.problem());
+                status = e.problem().code().id();
+            }
+            throwIfCancelled();
+            if (!poller.awaitNextPoll(status, reportedCause)) {
+                return failed(suspectedCause.orElseGet(poller::timeoutProblem));
+            }
+        }
+    }
+
+    /**
+     * Clears any interrupt that the step left behind and throws if a stop was requested, because the step may have
+     * swallowed the engine's interrupt.
+     */
+    private void throwIfCancelled() throws InterruptedException {
+        Thread.interrupted();
+        if (stopRequested) {
+            throw new InterruptedException("told to stop");
+        }
+    }
+}

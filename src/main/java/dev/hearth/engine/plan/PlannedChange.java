@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.plan;
+
+import java.util.List;
+
+/**
+ * A change that a step will make, as shown on the Review page.
+ *
+ * @param verb the kind of change
+ * @param subject the path, unit or Kubernetes object that is changed
+ * @param target a node name, {@code cluster}, {@code repository} or {@code desktop}
+ */
+public record PlannedChange(Verb verb, String subject, String target) {
+    /** The kind of change. The labels are in the text bundles under {@code verb.*}. */
+    public enum Verb {
+        DOWNLOAD,
+        UPLOAD,
+        WRITE,
+        CREATE,
+        CHANGE,
+        /** Opens network access to a machine without stopping or restarting anything. */
+        OPEN,
+        INSTALL,
+        START,
+        RESTART,
+        JOIN,
+        REMOVE
+    }
+
+    /** Returns whether the change restarts pods on nodes that are not themselves changed. */
+    public boolean affectsAllNodes() {
+        return verb == Verb.CHANGE && subject.startsWith("DaemonSet ");
+    }
+
+    /**
+     * Returns whether the changes involve more than downloads to this computer. An empty list counts as significant,
+     * because a step that declares nothing may do anything.
+     */
+    public static boolean isSignificant(List<PlannedChange> changes) {
+        return changes.isEmpty()
+                || changes.stream()
+                        .anyMatch(change -> !change.target().equals("desktop") || change.verb() != Verb.DOWNLOAD);
+    }
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.plan;
+
+import java.util.function.Predicate;
+
+/**
+ * The output that a step is expected to produce if nothing has changed. Speculative probes use it, and their results
+ * count only if the prediction is confirmed.
+ *
+ * @param matcher tests whether the actual output is equivalent to the prediction for its consumers
+ */
+public record PredictedOutput(OutputKey<?> key, Object value, Predicate<Object> matcher) {
+    public static <T> PredictedOutput of(OutputKey<T> key, T value, Predicate<T> matcher) {
+        return new PredictedOutput(key, value, actual -> matcher.test(key.type().cast(actual)));
+    }
+
+    /** Returns whether the actual output is available and matches the prediction. */
+    public boolean isConfirmedBy(StepOutputs outputs) {
+        return outputs.find(key).filter(matcher).isPresent();
+    }
+
+    /** Returns only the key, because the value may be secret. */
+    @Override
+    public String toString() {
+        return key.name();
+    }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.plan;
+
+import java.time.Duration;
+
+/**
+ * Defines how a step polls for its effect and retries transient failures.
+ *
+ * @param pollTarget a readable description of what is polled, such as {@code https://192.168.5.200:6443/ping}
+ * @param interval the pause between two probes; must be positive
+ * @param expectedDuration the typical duration on ordinary hardware; displayed but never enforced
+ * @param timeout the time after which the step fails
+ * @param maxAttempts how often apply is attempted if it fails with a transient problem; at least 1
+ */
+public record RetryPolicy(
+        String pollTarget, Duration interval, Duration expectedDuration, Duration timeout, int maxAttempts) {
+    public RetryPolicy {
+        if (interval.isZero() || interval.isNegative() || timeout.isNegative() || maxAttempts < 1) {
+            throw new IllegalArgumentException(
+                    "no such patience: every " + interval + ", limit " + timeout + ", attempts " + maxAttempts);
+        }
+    }
+
+    /** Returns the policy for a step whose change takes effect by the time apply returns. */
+    public static RetryPolicy immediate(String pollTarget) {
+        return new RetryPolicy(pollTarget, Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(10), 3);
+    }
+
+    /** Returns a policy that polls twice per second. */
+    public static RetryPolicy pollUntil(Duration timeout, Duration expectedDuration, String pollTarget) {
+        return new RetryPolicy(pollTarget, Duration.ofMillis(500), expectedDuration, timeout, 3);
+    }
+}

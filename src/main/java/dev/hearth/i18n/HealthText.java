@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.i18n;
+
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Describes the health and fault tolerance of a cluster in sentences. */
+public final class HealthText {
+    private HealthText() {}
+
+    /** Returns sentences about the API, then the servers, then anything that is unhealthy. */
+    public static List<String> describe(ClusterHealth health, ClusterSpec spec, Texts texts) {
+        List<String> lines = new ArrayList<>();
+        lines.add(texts.get(
+                (health.apiReachable() ? "health.api" : "health.silent")
+                        + (spec.apiNode().isPresent() ? ".own" : ""),
+                Map.of(
+                        "vip",
+                        spec.addresses().vip().toString(),
+                        "node",
+                        spec.apiNode().map(NodeSpec::name).orElse(""))));
+        lines.add(texts.get(
+                !health.apiReachable()
+                        ? "health.silent-servers"
+                        : health.servers().servers() == 0
+                                ? "health.no-etcd"
+                                : health.remainingFaultTolerance() < 0 ? "health.lost" : "health.servers",
+                Map.of(
+                        "voting",
+                        String.valueOf(health.healthyMembers()),
+                        "servers",
+                        String.valueOf(health.servers().servers()),
+                        "spare",
+                        String.valueOf(health.remainingFaultTolerance()),
+                        "majority",
+                        String.valueOf(health.servers().majority()))));
+        if (!health.ingressReachable()) {
+            lines.add(texts.get(
+                    "health.unserved",
+                    Map.of("address", spec.addresses().traefik().toString())));
+        }
+        if (!health.notReadyNodes().isEmpty()) {
+            lines.add(texts.get(
+                    health.apiReachable() ? "health.away" : "health.silent-away",
+                    Map.of("nodes", String.join(", ", new TreeSet<>(health.notReadyNodes())))));
+        }
+        String unreadyComponents = health.workloads().entrySet().stream()
+                .filter(each -> each.getValue().ready() < each.getValue().total())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .map(component -> texts.get("component." + component))
+                .collect(Collectors.joining(", "));
+        if (!unreadyComponents.isEmpty()) {
+            lines.add(texts.get("health.pods", Map.of("components", unreadyComponents)));
+        }
+        new TreeMap<>(health.expiringCertificates())
+                .forEach((certificate, expiry) -> lines.add(texts.get(
+                        "health.ending." + certificate.name().toLowerCase(Locale.ROOT)
+                                + (certificate == ClusterHealth.CertificateKind.K3S && spec.isAdopted()
+                                        ? ".adopted"
+                                        : ""),
+                        Map.of("date", expiry.toString()))));
+        return List.copyOf(lines);
+    }
+
+    /**
+     * Returns the label of the overall health.
+     *
+     * @param inSync whether everything that was checked matches the plan
+     */
+    public static String level(ClusterHealth health, boolean inSync, Texts texts) {
+        return texts.get("health." + health.level(inSync).name().toLowerCase(Locale.ROOT));
+    }
+
+    /** Works like {@link #level} for a cluster that was checked for health but not for drift. */
+    public static String levelIgnoringDrift(ClusterHealth health, Texts texts) {
+        return texts.get("works." + health.level(true).name().toLowerCase(Locale.ROOT));
+    }
+
+    public static String workloads(ClusterHealth.Workloads counts, Texts texts) {
+        return texts.get(
+                "health.workloads",
+                Map.of("ready", String.valueOf(counts.ready()), "all", String.valueOf(counts.total())));
+    }
+
+    /**
+     * Formats versions that are keyed by their component name in releases.yaml, such as {@code Argo CD v3.5.5,
+     * cert-manager v1.21.2}.
+     */
+    public static String versions(SortedMap<String, String> versions, Texts texts) {
+        return versions.entrySet().stream()
+                .map(entry -> texts.get("component." + entry.getKey()) + " " + entry.getValue())
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.i18n;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.MissingResourceException;
+import java.util.Optional;
+import java.util.ResourceBundle;
+import java.util.function.UnaryOperator;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Localized texts by key. Placeholders are named, as in {@code {node} is unreachable}, and texts are never split or
+ * concatenated.
+ */
+public final class Texts {
+    private static final List<String> BUNDLES = List.of("ui", "steps", "problems", "evidence");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9-]*)(?:\\|([^|{}]*)\\|([^|{}]*))?}");
+    private final List<ResourceBundle> bundles;
+
+    private final UnaryOperator<String> transform;
+
+    private Texts(List<ResourceBundle> bundles, UnaryOperator<String> transform) {
+        this.bundles = bundles;
+        this.transform = transform;
+    }
+
+    /** Returns the texts for a locale, or the English ones if it has no bundle. */
+    public static Texts forLocale(Locale locale) {
+        ResourceBundle.Control noFallback =
+                ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
+        return new Texts(
+                BUNDLES.stream()
+                        .map(name -> ResourceBundle.getBundle("dev.hearth.texts." + name, locale, noFallback))
+                        .toList(),
+                UnaryOperator.identity());
+    }
+
+    /**
+     * Returns a copy that transforms every text, for pseudo-localization. Any text on screen that is not transformed is
+     * not from a bundle.
+     */
+    public Texts withTransform(UnaryOperator<String> newTransform) {
+        return new Texts(bundles, newTransform);
+    }
+
+    /**
+     * Returns a text.
+     *
+     * @throws MissingResourceException if no bundle has the key
+     */
+    public String get(String key) {
+        return find(key)
+                .orElseThrow(() -> new MissingResourceException("no text for " + key, Texts.class.getName(), key));
+    }
+
+    /**
+     * Returns a text with its placeholders filled. A placeholder without a value is left as written, so that the
+     * mistake is visible.
+     */
+    public String get(String key, Map<String, String> values) {
+        Matcher placeholders = PLACEHOLDER.matcher(get(key));
+        return placeholders.replaceAll(match -> Matcher.quoteReplacement(fill(match, values.get(match.group(1)))));
+    }
+
+    /**
+     * Returns the replacement for one placeholder. The form <code>{count|node|nodes}</code> selects the singular for
+     * the value 1 and the plural otherwise, which is the rule in both English and German.
+     */
+    private static String fill(MatchResult placeholder, @Nullable String value) {
+        if (value == null) {
+            return placeholder.group();
+        }
+        if (placeholder.group(2) == null) {
+            return value;
+        }
+        return placeholder.group(value.equals("1") ? 2 : 3);
+    }
+
+    public boolean has(String key) {
+        return find(key).isPresent();
+    }
+
+    /** Uses a plain loop for speed, because a page requests hundreds of texts before it is drawn. */
+    private Optional<String> find(String key) {
+        for (ResourceBundle bundle : bundles) {
+            if (bundle.containsKey(key)) {
+                return Optional.of(transform.apply(bundle.getString(key)));
+            }
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.manifest;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.ExternalServiceSpec;
+import dev.hearth.domain.platform.PlatformSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The cert-manager manifests, and the names of the objects that Hearth creates for it. */
+public final class CertManagerManifests {
+    public static final String NAMESPACE = "cert-manager";
+    public static final String API = "cert-manager.io/v1";
+    public static final String ACME_API = "acme.cert-manager.io/v1";
+    public static final ObjectRef CONTROLLER = new ObjectRef("apps/v1", "Deployment", NAMESPACE, "cert-manager");
+    /** The certificate that Traefik serves. */
+    public static final ObjectRef WILDCARD = certificateRef("wildcard");
+    /**
+     * Tests issuance against the staging server, where it does not count against production rate limits. It is never
+     * served.
+     */
+    public static final ObjectRef STAGING = certificateRef("wildcard-staging");
+
+    public static final ObjectRef STAGING_SECRET =
+            new ObjectRef("v1", "Secret", TraefikManifests.NAMESPACE, "wildcard-staging-tls");
+    /**
+     * The prefix of the annotations that cert-manager sets on a certificate's Secret and checks when it finds an
+     * existing one.
+     */
+    public static final String ANNOTATION_PREFIX = "cert-manager.io/";
+
+    public static final String ISSUER_NAME = ANNOTATION_PREFIX + "issuer-name";
+    /** The annotation on the staging certificate that records which solver configuration it has verified. */
+    public static final String SOLVER_ANNOTATION = "hearth.dev/way";
+
+    private static final String RESOLVERS_FLAG = "--dns01-recursive-nameservers";
+    /**
+     * The resolvers for finding a zone and its name servers, which are then queried for the challenge record. With
+     * split-horizon DNS the cluster's own resolver would never find them. The next resolver is tried if one does not
+     * respond, because a router may block external DNS (docs/facts.md, cert-manager: name servers).
+     */
+    private static final String PUBLIC_RESOLVERS_FIRST =
+            RESOLVERS_FLAG + "=1.1.1.1:53,8.8.8.8:53,kube-dns.kube-system:53";
+
+    /**
+     * The key usages for a private CA, which signs whatever is requested. ACME servers choose the usages themselves
+     * (docs/facts.md, cert-manager: usages).
+     */
+    private static final List<String> USAGES = List.of("digital signature", "key encipherment", "server auth");
+
+    private CertManagerManifests() {}
+
+    /**
+     * Returns the upstream manifests in their original order.
+     *
+     * @param usePublicResolvers whether public resolvers are queried before the local one
+     */
+    public static List<KubernetesManifest> install(List<Map<String, Object>> upstream, boolean usePublicResolvers) {
+        if (usePublicResolvers) {
+            ContainerArguments.append(upstream, CONTROLLER, List.of(PUBLIC_RESOLVERS_FIRST));
+        }
+        return upstream.stream().map(YamlDocuments::toManifest).toList();
+    }
+
+    /** Returns whether the deployed controller uses public resolvers, as configured by {@link #install}. */
+    public static boolean usesPublicResolvers(LiveObject controller) {
+        return controller
+                .items("spec", "template", "spec", "containers")
+                .toString()
+                .contains(RESOLVERS_FLAG);
+    }
+
+    /** Returns a valid object without side effects, for testing the admission webhook. */
+    public static KubernetesManifest webhookTestObject() {
+        return CustomResources.create(
+                new ObjectRef(API, "Issuer", NAMESPACE, "hearth-trial"),
+                CustomResources.orderedMap("selfSigned", Map.of()));
+    }
+
+    /** Returns the certificate that Traefik serves, preceded by its namespace. */
+    public static List<KubernetesManifest> wildcard(PlatformSpec platform, ObjectRef issuer) {
+        Map<String, Object> spec = certificateSpec(TraefikManifests.CERTIFICATE.name(), issuer, dnsNames(platform));
+        if (platform.certificates() instanceof CertificateSource.PrivateCa) {
+            spec.put("usages", USAGES);
+        }
+        return List.of(TraefikManifests.namespace(), CustomResources.create(WILDCARD, spec));
+    }
+
+    /**
+     * Returns the certificate's names. A wildcard does not cover the domain itself. With a private CA each host is also
+     * listed, because home.arpa is a public suffix and Chrome, Edge and Brave reject a wildcard directly under one.
+     */
+    private static List<String> dnsNames(PlatformSpec platform) {
+        List<String> names = new ArrayList<>(List.of(platform.wildcard(), platform.domain()));
+        if (platform.certificates() instanceof CertificateSource.PrivateCa) {
+            names.addAll(publishedHosts(platform));
+        }
+        return names;
+    }
+
+    /** Returns the host names that Hearth publishes. */
+    public static List<String> publishedHosts(PlatformSpec platform) {
+        return Stream.concat(
+                        Stream.of(ArgoCdManifests.HOST, TraefikManifests.HOST),
+                        platform.services().stream().map(ExternalServiceSpec::name))
+                .map(platform::host)
+                .toList();
+    }
+
+    /**
+     * Returns the staging certificate, which covers only the wildcard. The domain itself is validated by the same
+     * record, and cert-manager processes challenges for one record serially (its documentation, Challenge Scheduling),
+     * each taking a minute or more.
+     *
+     * @param solverIdentity identifies the solver configuration under test; a different one must be verified again
+     */
+    public static List<KubernetesManifest> staging(PlatformSpec platform, ObjectRef issuer, String solverIdentity) {
+        Map<String, Object> certificate = YamlDocuments.mutableContent(CustomResources.create(
+                STAGING, certificateSpec(STAGING_SECRET.name(), issuer, List.of(platform.wildcard()))));
+        YamlDocuments.mappingAt(certificate, "metadata", "annotations").put(SOLVER_ANNOTATION, solverIdentity);
+        return List.of(TraefikManifests.namespace(), YamlDocuments.toManifest(certificate));
+    }
+
+    /** Sets no duration, because ACME servers choose it themselves. */
+    private static Map<String, Object> certificateSpec(String secret, ObjectRef issuer, List<String> names) {
+        return CustomResources.orderedMap(
+                "secretName", secret, "dnsNames", names, "issuerRef", issuerRef(issuer.name()));
+    }
+
+    static ObjectRef clusterIssuer(String name) {
+        return new ObjectRef(API, "ClusterIssuer", "", name);
+    }
+
+    static Map<String, Object> issuerRef(String name) {
+        return CustomResources.orderedMap("group", "cert-manager.io", "kind", "ClusterIssuer", "name", name);
+    }
+
+    private static ObjectRef certificateRef(String name) {
+        return new ObjectRef(API, "Certificate", TraefikManifests.NAMESPACE, name);
+    }
+}

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.node;
+
+import java.time.Duration;
+
+/**
+ * A lock that another run holds on a server.
+ *
+ * @param sinceHeartbeat the time since its last heartbeat, by the server's clock
+ */
+public record RunLockHolder(RunLock lock, Duration sinceHeartbeat) {
+    /** The holder sends a heartbeat every 15 s. Four missed heartbeats are more than a slow network explains. */
+    public static final Duration STALE_AFTER = Duration.ofSeconds(60);
+
+    /** Parses the output of {@link RunLockCommands#acquire}. An unreadable lock counts as held. */
+    static RunLockHolder parse(String output) {
+        String firstLine = output.lines().findFirst().orElse("");
+        Duration sinceHeartbeat = firstLine.matches("quiet=[0-9]{1,9}")
+                ? Duration.ofSeconds(Long.parseLong(firstLine.substring(6)))
+                : Duration.ZERO;
+        return new RunLockHolder(RunLock.parse(output).orElseGet(RunLock::unreadable), sinceHeartbeat);
+    }
+
+    public boolean isStale() {
+        return sinceHeartbeat.compareTo(STALE_AFTER) >= 0;
+    }
+}

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.node;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.RetryHint;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The {@code key=value} output of a node script, with values in their original order. Parsing is strict: truncated or
+ * unexpected output is a problem.
+ */
+public final class ScriptOutput {
+    private final Map<String, List<String>> values;
+
+    private ScriptOutput(Map<String, List<String>> values) {
+        this.values = values;
+    }
+
+    /**
+     * Parses the output of a script.
+     *
+     * @throws ProblemException SURVEY_UNREADABLE if anything else was printed (for example by .bashrc) or the end
+     *     marker is missing
+     */
+    public static ScriptOutput parse(String node, String output) throws ProblemException {
+        List<String> lines = output.lines().toList();
+        if (lines.isEmpty() || !lines.getFirst().equals("survey=1")) {
+            throw unreadable(node, lines.isEmpty() ? "" : lines.getFirst());
+        }
+        if (!lines.getLast().equals("end=ok")) {
+            throw unreadable(node, lines.getLast());
+        }
+        Map<String, List<String>> values = new TreeMap<>();
+        for (String line : lines.subList(1, lines.size() - 1)) {
+            int equals = line.indexOf('=');
+            if (equals < 1 || !line.substring(0, equals).matches("[a-z0-9.-]+")) {
+                throw unreadable(node, line);
+            }
+            values.computeIfAbsent(line.substring(0, equals), key -> new ArrayList<>())
+                    .add(line.substring(equals + 1).strip());
+        }
+        return new ScriptOutput(values);
+    }
+
+    private static ProblemException unreadable(String node, String line) {
+        return Problem.blocking(
+                        ProblemCode.SURVEY_UNREADABLE,
+                        Map.of("node", node, "found", line.length() > 200 ? line.substring(0, 200) : line))
+                .withRetry(RetryHint.AFTER_FIX)
+                .asException();
+    }
+
+    /** Returns the first value of a key, or empty if it is missing or blank. */
+    public Optional<String> first(String key) {
+        List<String> all = all(key);
+        return all.isEmpty() || all.getFirst().isEmpty() ? Optional.empty() : Optional.of(all.getFirst());
+    }
+
+    /** Returns all values of a key in their original order. */
+    public List<String> all(String key) {
+        return List.copyOf(values.getOrDefault(key, List.of()));
+    }
+
+    /** Returns each value of a key, split at spaces. */
+    public List<String[]> fields(String key) {
+        return all(key).stream().map(value -> value.split(" +")).toList();
+    }
+
+    /** Returns the value of a key as a number, or empty if it is not one. */
+    public Optional<Double> number(String key) {
+        return first(key).filter(value -> value.matches("[0-9]+([.][0-9]+)?")).map(Double::valueOf);
+    }
+}

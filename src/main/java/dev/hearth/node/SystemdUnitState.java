@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.node;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The state of a systemd unit as reported by {@code systemctl show} (org.freedesktop.systemd1(5)).
+ *
+ * @param loaded whether the unit exists
+ * @param enabled whether it starts at boot
+ * @param activeState its ActiveState, such as active, activating, reloading or failed
+ * @param subState its SubState, such as running or auto-restart
+ * @param restarts how often systemd restarted it since it was last started manually
+ */
+public record SystemdUnitState(boolean loaded, boolean enabled, String activeState, String subState, int restarts) {
+    public static SystemdUnitState parse(String show) {
+        Map<String, String> values = show.lines()
+                .filter(line -> line.indexOf('=') > 0)
+                .collect(Collectors.toMap(
+                        line -> line.substring(0, line.indexOf('=')),
+                        line -> line.substring(line.indexOf('=') + 1),
+                        (first, second) -> second));
+        String restarts = values.getOrDefault("NRestarts", "0");
+        return new SystemdUnitState(
+                "loaded".equals(values.get("LoadState")),
+                "enabled".equals(values.get("UnitFileState")),
+                values.getOrDefault("ActiveState", "unknown"),
+                values.getOrDefault("SubState", "unknown"),
+                restarts.matches("[0-9]{1,9}") ? Integer.parseInt(restarts) : 0);
+    }
+
+    public boolean isRunning() {
+        return activeState.equals("active");
+    }
+
+    /** Returns whether the unit is running or starting, so that starting it again would have no effect. */
+    public boolean isStarted() {
+        return isRunning() || activeState.equals("activating") || activeState.equals("reloading");
+    }
+
+    @Override
+    public String toString() {
+        return activeState + " (" + subState + ")" + (restarts == 0 ? "" : " restarts=" + restarts);
+    }
+}

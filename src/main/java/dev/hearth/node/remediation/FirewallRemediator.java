@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.node.remediation;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.node.ScriptOutput;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Adds missing rules to a node's ufw or firewalld. It never closes a port or changes any other firewall. */
+final class FirewallRemediator implements Remediator {
+    @Override
+    public RemediationStatus evaluate(ClusterSpec spec, NodeSpec node, ScriptOutput output) {
+        List<String> tools = output.all("fw.tool");
+        List<FirewallOpening> required = FirewallOpening.requiredFor(spec, node);
+        List<RemediationStatus.Action> actions = new ArrayList<>();
+        if (tools.contains("ufw")) {
+            actions.addAll(UfwRules.addMissing(required, output.all("fw.ufw")));
+        }
+        if (tools.contains("firewalld")) {
+            actions.addAll(FirewalldRules.addMissing(
+                    required,
+                    output.first("fw.zone").orElse("public"),
+                    output.all("fw.rich"),
+                    output.all("fw.trusted")));
+        }
+        if (actions.isEmpty()) {
+            return new RemediationStatus.NotNeeded(
+                    tools.isEmpty() ? "-" : String.join(", ", tools) + ": " + required.size() + "/" + required.size());
+        }
+        return new RemediationStatus.Needed(String.join(", ", tools) + " lacks " + actions.size(), actions);
+    }
+}

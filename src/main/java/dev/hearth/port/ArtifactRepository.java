@@ -1,0 +1,117 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.port;
+
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Arch;
+import dev.hearth.domain.release.ImageName;
+import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.domain.release.Releases;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Provides release files, which are downloaded once and verified on every use. */
+public interface ArtifactRepository {
+    /**
+     * Returns the versions for a cluster. In order of precedence they come from the mirror's releases.yaml, the
+     * configured file, the versions that the cluster was built with, or the built-in file.
+     *
+     * @throws ProblemException RELEASES_UNREADABLE, MIRROR_UNREACHABLE
+     */
+    Releases loadReleases(DownloadSources sources) throws ProblemException, InterruptedException;
+
+    /**
+     * Returns the versions to upgrade to. The built-in list replaces the cluster's versions if it has anything newer.
+     *
+     * @param current the result of {@link #loadReleases}
+     */
+    default Releases newestReleases(DownloadSources sources, Releases current)
+            throws ProblemException, InterruptedException {
+        return current;
+    }
+
+    /** Records the versions of a successful run. The cluster keeps them unless its sources specify a list. */
+    default void recordReleases(DownloadSources sources, Releases used) throws ProblemException {}
+
+    /** Returns the file if it is completely cached and its checksum matches. It does not use the network. */
+    Optional<CachedFile> findCached(ReleaseFile download) throws ProblemException;
+
+    /**
+     * Returns the file, downloading it if necessary. An interrupted download is resumed.
+     *
+     * @throws ProblemException DOWNLOAD_FAILED (transient or not), DOWNLOAD_CORRUPT (never retried),
+     *     DOWNLOAD_NOT_A_FILE (the server returned a web page), CHECKSUM_MISSING
+     */
+    CachedFile fetch(ReleaseFile download, TransferListener listener) throws ProblemException, InterruptedException;
+
+    /**
+     * Returns a derived text that the same build of Hearth stored with {@link #storeDerived}. Entries may disappear at
+     * any time.
+     */
+    default Optional<String> findDerived(String key) {
+        return Optional.empty();
+    }
+
+    /**
+     * Caches a text derived from release files.
+     *
+     * @param key identifies all inputs of the text other than the Hearth build
+     */
+    default void storeDerived(String key, Supplier<String> text) {}
+
+    /**
+     * Returns what is known about a file before it is downloaded. It requests the file's size and the release's
+     * checksum file from the network. Unavailable values are empty and are not an error.
+     *
+     * @throws ProblemException if the cache or the cluster's checksums cannot be read
+     */
+    DownloadInfo describe(ReleaseFile download) throws ProblemException, InterruptedException;
+
+    /**
+     * Returns the compressed size in bytes that a node pulls for an image. The registry is queried once and the result
+     * is cached. An unavailable size is empty and is not an error.
+     *
+     * @param endpoints the plan's mirror endpoints for the image's registry, which are tried first
+     */
+    Optional<Long> imageSize(ImageName image, Arch arch, List<String> endpoints) throws InterruptedException;
+
+    /**
+     * Returns the speed in bytes per second of the last large download from the same server, or empty if there was
+     * none.
+     */
+    Optional<Long> lastDownloadSpeed(ReleaseFile download);
+
+    /**
+     * What is known about a file before it is downloaded.
+     *
+     * @param sha256 64 hex digits
+     * @param size in bytes
+     * @param cached whether it is cached and need not be downloaded again
+     */
+    record DownloadInfo(Optional<String> sha256, Optional<Long> size, ChecksumSource checksumSource, boolean cached) {}
+
+    /**
+     * A verified file in the cache.
+     *
+     * @param sha256 64 hex digits
+     * @param size in bytes
+     * @param checksumSource the source of the checksum
+     */
+    record CachedFile(Path file, String sha256, long size, ChecksumSource checksumSource) {
+        public DownloadInfo toDownloadInfo() {
+            return new DownloadInfo(Optional.of(sha256), Optional.of(size), checksumSource, true);
+        }
+    }
+
+    /** The source of a checksum. */
+    enum ChecksumSource {
+        /** It is pinned in releases.yaml. */
+        PINNED,
+        /** It is listed in the release's checksum file. */
+        PUBLISHED,
+        /** None is published, so the checksum of the first download is recorded and enforced from then on. */
+        FIRST_SEEN
+    }
+}

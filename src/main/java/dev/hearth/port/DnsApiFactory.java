@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.port;
+
+import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+
+/** Creates clients for DNS provider APIs. */
+public interface DnsApiFactory {
+    /**
+     * Creates a client without using the network.
+     *
+     * @throws ProblemException DNS_CREDENTIAL_SHAPE or DNS_TSIG_SHAPE if the credential is malformed
+     */
+    DnsApi open(DnsProvider provider, Secret credential) throws ProblemException;
+}

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.port;
+
+import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.DnsLookup.NameServer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Tests a DNS credential the way a DNS-01 challenge will use it, without a cluster. */
+public interface DnsCredentialTester {
+    /** The label under the domain for the test record. No other record is touched. */
+    String LABEL = "_hearth-rehearsal";
+
+    /**
+     * Creates a TXT record, waits until every authoritative server returns it, and removes it, even on failure or
+     * interruption. Records left by an earlier test are removed first.
+     *
+     * @param listener called after every poll, on the caller's thread
+     * @throws ProblemException the provider's errors (see {@link DnsApi}); DNS_NOT_DELEGATED, DNS_NOT_SEEN,
+     *     DNS_CAA_FORBIDS
+     */
+    Result test(Request request, PropagationListener listener) throws ProblemException, InterruptedException;
+
+    /**
+     * The parameters of a test.
+     *
+     * @param caaIdentifier the CA's name in CAA records, such as {@code letsencrypt.org}; null to skip the CAA check
+     * @param timeout how long the record may take to reach every server
+     * @param pollInterval the pause between two polls
+     */
+    record Request(
+            DnsProvider provider,
+            Secret credential,
+            String domain,
+            @Nullable String caaIdentifier,
+            Duration timeout,
+            Duration pollInterval) {
+        public String recordName() {
+            return LABEL + "." + domain;
+        }
+    }
+
+    /** Receives the propagation status of the test record. */
+    @FunctionalInterface
+    interface PropagationListener {
+        /**
+         * Called after each poll.
+         *
+         * @param servers all authoritative servers, always in the same order
+         */
+        void onPoll(List<ServerPropagation> servers, Duration elapsed);
+    }
+
+    /**
+     * The propagation status at one name server.
+     *
+     * @param visibleAfter how long the record took to appear; null until it has
+     */
+    record ServerPropagation(NameServer server, @Nullable Duration visibleAfter) {
+        public boolean isVisible() {
+            return visibleAfter != null;
+        }
+
+        @Override
+        public String toString() {
+            return server.name()
+                    + (visibleAfter == null
+                            ? " -"
+                            : String.format(Locale.ROOT, " after %.1f s", visibleAfter.toMillis() / 1000.0));
+        }
+    }
+
+    /**
+     * The result of a successful test.
+     *
+     * @param leftovers the number of records from earlier tests that were removed
+     * @param splitHorizon DNS_SPLIT_HORIZON if the local resolver disagrees with the authoritative servers; otherwise
+     *     null
+     * @param publicResolversReachable whether public resolvers respond from here; also false if the domain may exist
+     *     only in the home network
+     */
+    record Result(
+            DnsApi.DnsZone zone,
+            List<ServerPropagation> servers,
+            int leftovers,
+            @Nullable Problem splitHorizon,
+            boolean publicResolversReachable) {
+        public Result {
+            servers = List.copyOf(servers);
+        }
+
+        /**
+         * Returns whether cert-manager should use public resolvers. They are preferred whenever they work, because a
+         * router may start overriding the domain long after this test.
+         */
+        public boolean needsPublicResolvers() {
+            return splitHorizon != null || publicResolversReachable;
+        }
+
+        /** Returns a summary such as {@code seen at ns1.example.com after 3.2 s, ns2.example.com after 4.1 s}. */
+        public String evidence() {
+            return servers.stream().map(ServerPropagation::toString).collect(Collectors.joining(", ", "seen at ", ""));
+        }
+    }
+}

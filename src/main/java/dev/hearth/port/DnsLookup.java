@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.port;
+
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemException;
+import java.util.List;
+
+/** DNS queries from the workstation. */
+public interface DnsLookup {
+    /**
+     * Returns the authoritative servers of a zone, found by following the delegations from its parents rather than from
+     * a cache.
+     *
+     * @throws ProblemException DNS_UNREACHABLE; DNS_NOT_DELEGATED if no parent delegates the zone
+     */
+    List<NameServer> findAuthoritativeServers(String zone) throws ProblemException, InterruptedException;
+
+    /**
+     * Returns the TXT values that the server has for the name, without recursion. The list is empty if there are none.
+     */
+    List<String> queryTxt(NameServer server, String name) throws ProblemException, InterruptedException;
+
+    /**
+     * Returns the TXT values from the workstation's resolver, which may be cached. The list is empty if there are none
+     * or the resolver does not respond.
+     */
+    List<String> resolveTxt(String name) throws InterruptedException;
+
+    /**
+     * Returns the CAA records that apply to a name (RFC 8659: those of the closest ancestor that has any), such as
+     * {@code issue "letsencrypt.org"}.
+     */
+    List<String> findCaaRecords(String name) throws ProblemException, InterruptedException;
+
+    /**
+     * Returns whether a public resolver responds to queries for the zone from here. A home network may block all
+     * resolvers except its own.
+     */
+    boolean isPublicResolverReachable(String zone) throws InterruptedException;
+
+    record NameServer(String name, Ipv4 address) {}
+}

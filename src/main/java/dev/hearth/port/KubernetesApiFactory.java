@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.port;
+
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+
+/** Opens connections to Kubernetes API servers. */
+public interface KubernetesApiFactory {
+    /**
+     * Opens a connection.
+     *
+     * @param address the IPv4 address to connect to on port 6443; the CA in the kubeconfig is pinned
+     * @param kubeconfig the content of k3s.yaml
+     * @throws ProblemException KUBECONFIG_UNREADABLE
+     */
+    KubernetesApi open(String address, Secret kubeconfig) throws ProblemException;
+
+    /**
+     * Returns the server URL in a kubeconfig, such as {@code https://192.168.5.11:6443}.
+     *
+     * @throws ProblemException KUBECONFIG_UNREADABLE, also if it specifies an exec plugin, which Hearth never runs
+     */
+    String serverUrl(Secret kubeconfig) throws ProblemException;
+
+    /**
+     * Returns the kubeconfig for the user: its server is https://address:6443, and its cluster, user and context are
+     * named {@code name}.
+     */
+    Secret rewriteKubeconfig(Secret kubeconfig, String address, String name) throws ProblemException;
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.Ipv4;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** Selects the pool addresses to probe. A node probes them all at once, so there are at most 64. */
+final class AddressPoolSample {
+    private static final int MAX_ADDRESSES = 64;
+
+    private AddressPoolSample() {}
+
+    static List<Ipv4> of(AddressRange pool) {
+        return LongStream.range(0, Math.min(MAX_ADDRESSES, pool.size()))
+                .mapToObj(pool.first()::plus)
+                .toList();
+    }
+}

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.DnsApi;
+import dev.hearth.port.DnsApi.DnsZone;
+import dev.hearth.port.DnsApiFactory;
+import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsLookup;
+import dev.hearth.port.DnsLookup.NameServer;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Tests DNS credentials by creating a TXT record through the provider's API and waiting for it on the domain's
+ * authoritative servers.
+ */
+public final class DnsCredentialVerifier implements DnsCredentialTester {
+    /** Prefix of every test record, so that records left behind by any crashed Hearth instance can be recognized. */
+    static final String TEST_RECORD_PREFIX = "hearth-rehearsal=";
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private final DnsApiFactory apis;
+    private final DnsLookup servers;
+    private final InstantSource clock;
+    private final Sleeper sleeper;
+
+    /** Waits for a duration. */
+    @FunctionalInterface
+    public interface Sleeper {
+        void sleep(Duration duration) throws InterruptedException;
+    }
+
+    public DnsCredentialVerifier(DnsApiFactory apis, DnsLookup servers, InstantSource clock, Sleeper sleeper) {
+        this.apis = apis;
+        this.servers = servers;
+        this.clock = clock;
+        this.sleeper = sleeper;
+    }
+
+    @Override
+    public Result test(Request request, PropagationListener listener) throws ProblemException, InterruptedException {
+        try (DnsApi api = apis.open(request.provider(), request.credential())) {
+            DnsZone zone = api.findZone(request.domain());
+            List<NameServer> authoritative = findAuthoritativeServers(request.domain(), zone);
+            Optional<Problem> caaProblem = checkCaaRecords(request);
+            if (caaProblem.isPresent()) {
+                throw caaProblem.get().asException();
+            }
+            int leftovers = removeLeftoverRecords(api, zone, request.recordName());
+            byte[] random = new byte[16];
+            RANDOM.nextBytes(random);
+            String value = TEST_RECORD_PREFIX + HexFormat.of().formatHex(random);
+            Result result;
+            try {
+                Instant start = clock.instant();
+                api.addTxtRecord(zone, request.recordName(), value);
+                List<ServerPropagation> observations = awaitPropagation(request, value, authoritative, start, listener);
+                result = new Result(
+                        zone,
+                        observations,
+                        leftovers,
+                        checkSplitHorizon(request, value).orElse(null),
+                        canUsePublicResolvers(request, zone));
+            } catch (ProblemException | InterruptedException | RuntimeException e) {
+                // Throwing InterruptedException clears the interrupt flag, so the same interrupt does not abort the
+                // cleanup.
+                removeAfterFailure(e, api, zone, request.recordName(), value);
+                throw e;
+            }
+            api.removeTxtRecord(zone, request.recordName(), value);
+            return result;
+        }
+    }
+
+    /**
+     * Returns the servers that are authoritative for the domain. The domain may be delegated out of the account's zone,
+     * in which case that zone is never queried.
+     */
+    private List<NameServer> findAuthoritativeServers(String domain, DnsZone zone)
+            throws ProblemException, InterruptedException {
+        for (String candidate = domain; ; candidate = candidate.substring(candidate.indexOf('.') + 1)) {
+            try {
+                return servers.findAuthoritativeServers(candidate);
+            } catch (ProblemException e) {
+                if (e.problem().code() != ProblemCode.DNS_NOT_DELEGATED || candidate.equals(zone.name())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private Optional<Problem> checkCaaRecords(Request request) throws ProblemException, InterruptedException {
+        String authority = request.caaIdentifier();
+        return authority == null
+                ? Optional.empty()
+                : CaaRecords.check(request.domain(), authority, servers.findCaaRecords(request.domain()));
+    }
+
+    private static int removeLeftoverRecords(DnsApi api, DnsZone zone, String name)
+            throws ProblemException, InterruptedException {
+        int removed = 0;
+        for (String value : api.listTxtRecords(zone, name)) {
+            if (value.startsWith(TEST_RECORD_PREFIX)) {
+                api.removeTxtRecord(zone, name, value);
+                removed++;
+            }
+        }
+        return removed;
+    }
+
+    private List<ServerPropagation> awaitPropagation(
+            Request request, String value, List<NameServer> authoritative, Instant start, PropagationListener listener)
+            throws ProblemException, InterruptedException {
+        List<ServerPropagation> observations = new ArrayList<>(authoritative.stream()
+                .map(server -> new ServerPropagation(server, null))
+                .toList());
+        String failure = "";
+        while (true) {
+            for (int i = 0; i < observations.size(); i++) {
+                NameServer server = observations.get(i).server();
+                try {
+                    if (!observations.get(i).isVisible()
+                            && servers.queryTxt(server, request.recordName()).contains(value)) {
+                        observations.set(i, new ServerPropagation(server, Duration.between(start, clock.instant())));
+                    }
+                } catch (ProblemException e) {
+                    // One of several servers may be unreachable. At the timeout it counts as a server that did not
+                    // return the record.
+                    failure = server.name() + ": " + e.problem().code().id() + " "
+                            + e.problem().detail();
+                }
+            }
+            Duration elapsed = Duration.between(start, clock.instant());
+            listener.onPoll(List.copyOf(observations), elapsed);
+            if (observations.stream().allMatch(ServerPropagation::isVisible)) {
+                return observations;
+            }
+            if (elapsed.compareTo(request.timeout()) >= 0) {
+                throw Problem.blocking(
+                                ProblemCode.DNS_NOT_SEEN,
+                                Map.of(
+                                        "name",
+                                        request.recordName(),
+                                        "seconds",
+                                        Long.toString(elapsed.toSeconds()),
+                                        "servers",
+                                        serverNames(observations, false),
+                                        "seen",
+                                        serverNames(observations, true)))
+                        .withDetail(failure)
+                        .asException();
+            }
+            sleeper.sleep(request.pollInterval());
+        }
+    }
+
+    private static String serverNames(List<ServerPropagation> observations, boolean seen) {
+        String names = observations.stream()
+                .filter(observation -> observation.isVisible() == seen)
+                .map(observation -> observation.server().name())
+                .collect(Collectors.joining(", "));
+        return names.isEmpty() ? "-" : names;
+    }
+
+    private Optional<Problem> checkSplitHorizon(Request request, String value) throws InterruptedException {
+        return SplitHorizonCheck.check(request.recordName(), value, servers.resolveTxt(request.recordName()));
+    }
+
+    /**
+     * Returns whether public resolvers can be used. They cannot with an unknown ACME server, which may issue
+     * certificates for names that exist only on the LAN.
+     */
+    private boolean canUsePublicResolvers(Request request, DnsZone zone) throws InterruptedException {
+        return request.caaIdentifier() != null && servers.isPublicResolverReachable(zone.name());
+    }
+
+    private static void removeAfterFailure(Exception cause, DnsApi api, DnsZone zone, String name, String value) {
+        try {
+            api.removeTxtRecord(zone, name, value);
+        } catch (ProblemException e) {
+            // The next test removes the record.
+            cause.addSuppressed(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            cause.addSuppressed(e);
+        }
+    }
+}

@@ -1,0 +1,220 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import dev.hearth.domain.network.AddressPlan;
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.Cidr;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.node.remediation.ManualFirewallRules;
+import dev.hearth.port.Preflight.Status;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks a node's network: IP address, routes, DNS servers, ports, firewall and internet access. */
+final class NetworkChecks {
+    /**
+     * From the k3s documentation, "Requirements: Networking". 7946 is MetalLB's memberlist; Traefik uses 80 and 443 on
+     * the LAN address.
+     */
+    private static final Set<String> SERVER_PORTS = Set.of(
+            "tcp 6443",
+            "tcp 2379",
+            "tcp 2380",
+            "tcp 2381",
+            "tcp 10250",
+            "tcp 10257",
+            "tcp 10259",
+            "udp 8472",
+            "tcp 7946",
+            "udp 7946",
+            "tcp 6444",
+            "tcp 2112");
+
+    private static final Set<String> AGENT_PORTS = Set.of("tcp 10250", "udp 8472", "tcp 7946", "udp 7946", "tcp 6444");
+
+    static final List<NodeCheck> ALL = List.of(
+            new NodeCheck("net.ip", NetworkChecks::checkAddress),
+            new NodeCheck("net.static", NetworkChecks::checkStaticIp),
+            new NodeCheck("net.route", NetworkChecks::checkDefaultRoute),
+            new NodeCheck("net.wifi", NetworkChecks::checkWireless),
+            new NodeCheck("net.cidr", NetworkChecks::checkClusterCidrs),
+            new NodeCheck("net.resolv", NetworkChecks::checkDnsServers),
+            new NodeCheck("net.ports", NetworkChecks::checkPortsFree),
+            new NodeCheck("net.fw", NetworkChecks::checkFirewall),
+            new NodeCheck("net.out", NetworkChecks::checkInternetAccess));
+
+    private NetworkChecks() {}
+
+    private static CheckResult checkAddress(SurveyedNode node) {
+        Ipv4 planned = node.node().address();
+        String actual = node.facts().addresses().stream()
+                .map(assigned -> assigned.address() + " (" + assigned.networkInterface() + ")")
+                .collect(Collectors.joining(", "));
+        Optional<String> lanInterface = node.facts().interfaceOf(planned);
+        if (lanInterface.isEmpty()) {
+            return CheckResult.blocking(ProblemCode.PREFLIGHT_ADDRESS, actual, planned.toString());
+        }
+        String plannedInterface = node.node().networkInterface();
+        return plannedInterface != null && !plannedInterface.equals(lanInterface.get())
+                ? CheckResult.blocking(ProblemCode.PREFLIGHT_INTERFACE, lanInterface.get(), plannedInterface)
+                : CheckResult.ok(planned + " (" + lanInterface.get() + ")");
+    }
+
+    /**
+     * A server's IP address must never change, because etcd identifies it by that address, and DHCP must not assign it
+     * to another device.
+     */
+    private static CheckResult checkStaticIp(SurveyedNode node) {
+        AddressRange range = node.spec().addresses().lan().dhcp();
+        Optional<NodeFacts.InterfaceAddress> found = node.facts().addresses().stream()
+                .filter(assigned -> assigned.address().equals(node.node().address()))
+                .findFirst();
+        return found.map(assigned -> assigned.dynamic()
+                        ? CheckResult.shouldFix(
+                                ProblemCode.PREFLIGHT_ADDRESS_DYNAMIC,
+                                "DHCP",
+                                assigned.address().toString())
+                        : range != null && range.contains(assigned.address())
+                                ? CheckResult.shouldFix(
+                                        ProblemCode.PREFLIGHT_ADDRESS_IN_DHCP,
+                                        range.toString(),
+                                        assigned.address().toString())
+                                : CheckResult.ok("static"))
+                .orElse(CheckResult.notChecked());
+    }
+
+    private static CheckResult checkDefaultRoute(SurveyedNode node) {
+        List<String> defaults = node.survey().fields("net.route").stream()
+                .filter(fields -> fields.length == 3 && fields[0].equals("default"))
+                .map(fields -> fields[1] + " (" + fields[2] + ")")
+                .toList();
+        if (defaults.isEmpty()) {
+            return CheckResult.blocking(ProblemCode.PREFLIGHT_NO_ROUTE, "-", "default");
+        }
+        return defaults.size() > 1
+                ? CheckResult.shouldFix(ProblemCode.PREFLIGHT_MANY_ROUTES, String.join(", ", defaults), "1")
+                : CheckResult.ok(defaults.getFirst());
+    }
+
+    private static CheckResult checkWireless(SurveyedNode node) {
+        Optional<String> lanInterface = node.facts().interfaceOf(node.node().address());
+        return lanInterface.isPresent() && node.survey().all("net.wireless").contains(lanInterface.get())
+                ? CheckResult.shouldFix(ProblemCode.PREFLIGHT_WIFI, lanInterface.get(), "-")
+                : CheckResult.ok("-");
+    }
+
+    /**
+     * The pod and Service CIDRs cannot be changed later, so no other route may overlap them (k3s documentation,
+     * cluster-cidr). The two /1 routes of a full-tunnel VPN are ignored, because the routes of k3s are more specific
+     * and take precedence.
+     */
+    private static CheckResult checkClusterCidrs(SurveyedNode node) {
+        String conflicts = node.survey().fields("net.route").stream()
+                .filter(fields -> fields.length == 3 && !fields[0].endsWith("/1") && !node.isClusterMember())
+                .filter(fields -> Cidr.parseLenient(fields[0].contains("/") ? fields[0] : fields[0] + "/32")
+                        .filter(route -> route.overlaps(AddressPlan.PODS) || route.overlaps(AddressPlan.SERVICES))
+                        .isPresent())
+                .map(fields -> fields[0] + " (" + fields[2] + ")")
+                .collect(Collectors.joining(", "));
+        return conflicts.isEmpty()
+                ? CheckResult.ok("-")
+                : CheckResult.blocking(
+                        ProblemCode.PREFLIGHT_CLUSTER_NETWORK,
+                        conflicts,
+                        AddressPlan.PODS + ", " + AddressPlan.SERVICES);
+    }
+
+    private static CheckResult checkDnsServers(SurveyedNode node) {
+        List<String> servers = node.survey().all("net.nameserver");
+        if (servers.isEmpty()) {
+            return CheckResult.blocking(ProblemCode.PREFLIGHT_NO_DNS, "-", "nameserver");
+        }
+        List<String> resolved = node.survey().all("net.resolved");
+        if (!isUsableByPods(servers) && !isUsableByPods(resolved)) {
+            String found = Stream.concat(servers.stream(), resolved.stream())
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            String required = String.valueOf(node.spec().addresses().lan().gateway());
+            // Many routers advertise a link-local DNS server next to their own address. That is harmless on a LAN
+            // without local names.
+            boolean onlyLoopback = servers.stream().allMatch(server -> server.startsWith("127.")) && resolved.isEmpty();
+            return new CheckResult(
+                    onlyLoopback ? Status.SHOULD_FIX : Status.INFO,
+                    found,
+                    ProblemCode.PREFLIGHT_DNS_LOOPBACK,
+                    required);
+        }
+        List<String> wildcardDomains = node.survey().all("net.wildcard");
+        return wildcardDomains.isEmpty()
+                ? CheckResult.ok(String.join(", ", servers))
+                : CheckResult.shouldFix(
+                        ProblemCode.PREFLIGHT_DNS_WILDCARD, String.join(", ", wildcardDomains), "NXDOMAIN");
+    }
+
+    /** A single address that pods cannot use makes k3s ignore the whole list (its isValidResolvConf). */
+    private static boolean isUsableByPods(List<String> servers) {
+        return !servers.isEmpty()
+                && servers.stream()
+                        .noneMatch(
+                                server -> server.matches("127[.].*|169[.]254[.].*|0[.]0[.]0[.]0|::1?|(?i)fe[89ab].*"));
+    }
+
+    private static CheckResult checkPortsFree(SurveyedNode node) {
+        if (node.isClusterMember()) {
+            return CheckResult.ok("k3s");
+        }
+        Set<String> needed = node.isServer() ? SERVER_PORTS : AGENT_PORTS;
+        String conflicts = node.facts().listeningPorts().stream()
+                .filter(port -> needed.contains(port[0] + " " + port[1]))
+                .map(port -> Arrays.stream(port).collect(Collectors.joining(" ")))
+                .collect(Collectors.joining(", "));
+        return conflicts.isEmpty()
+                ? CheckResult.ok("-")
+                : CheckResult.blocking(ProblemCode.PREFLIGHT_PORTS, conflicts, "-");
+    }
+
+    private static CheckResult checkFirewall(SurveyedNode node) {
+        List<String> manualRules = node.survey().all("net.byhand");
+        if (!manualRules.isEmpty()) {
+            return CheckResult.shouldFix(
+                            ProblemCode.PREFLIGHT_FIREWALL_BY_HAND,
+                            manualRules.stream()
+                                    .map(chain -> chain.replaceFirst(" [a-z]+$", ""))
+                                    .distinct()
+                                    .collect(Collectors.joining(", ")),
+                            "accept")
+                    .withDetail(ManualFirewallRules.commands(node.spec(), node.node(), manualRules));
+        }
+        String active = String.join(", ", node.survey().all("net.firewall"));
+        return active.isEmpty()
+                ? CheckResult.ok("-")
+                : CheckResult.shouldFix(
+                        ProblemCode.PREFLIGHT_FIREWALL,
+                        active,
+                        "6443/tcp, 2379-2380/tcp, 10250/tcp, 8472/udp, 7946, 10.42.0.0/16, 10.43.0.0/16");
+    }
+
+    /** Any HTTP response counts as success; registries respond with 401. */
+    private static CheckResult checkInternetAccess(SurveyedNode node) {
+        List<String[]> requests = node.survey().fields("net.out");
+        List<String[]> attempted = requests.stream()
+                .filter(fields -> fields.length == 3 && !fields[1].equals("127"))
+                .toList();
+        if (attempted.isEmpty()) {
+            return CheckResult.notChecked();
+        }
+        String unreachable = attempted.stream()
+                .filter(fields -> !fields[1].equals("0"))
+                .map(fields -> fields[0])
+                .collect(Collectors.joining(", "));
+        return unreachable.isEmpty()
+                ? CheckResult.ok(attempted.stream().map(fields -> fields[0]).collect(Collectors.joining(", ")))
+                : CheckResult.shouldFix(ProblemCode.PREFLIGHT_OUTSIDE, unreachable, "HTTPS");
+    }
+}

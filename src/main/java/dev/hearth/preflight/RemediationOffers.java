@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.ScriptOutput;
+import dev.hearth.node.remediation.RemediationStatus;
+import dev.hearth.node.remediation.Remediator;
+import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.RemediationOffer;
+import dev.hearth.port.Preflight.Status;
+import dev.hearth.port.RemoteHosts;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Determines which findings Hearth can remediate. Nodes with findings are queried again, and each possible remediation
+ * is offered with every finding that it would resolve.
+ */
+final class RemediationOffers {
+    private final List<SurveyedNode> nodes;
+    private final List<NodeConnectivity> connectivity;
+    /** The status by remediation ID. Nothing is known about remediations that are not in the map. */
+    private final Map<String, RemediationStatus> statuses;
+
+    private final List<RemediationOffer> allOffers;
+
+    private RemediationOffers(
+            List<SurveyedNode> nodes, List<NodeConnectivity> connectivity, List<Assessment> assessments) {
+        this.nodes = nodes;
+        this.connectivity = connectivity;
+        this.statuses = assessments.stream()
+                .collect(Collectors.toMap(each -> each.remediation().id(each.node()), Assessment::status));
+        this.allOffers = assessments.stream()
+                .flatMap(each -> each.status() instanceof RemediationStatus.Needed needed
+                        ? Stream.of(new RemediationOffer(each.remediation(), each.node(), needed.descriptions()))
+                        : Stream.of())
+                .toList();
+    }
+
+    static RemediationOffers collect(
+            List<SurveyedNode> nodes, List<NodeConnectivity> connectivity, List<Finding> findings, RemoteHosts hosts)
+            throws InterruptedException {
+        Set<String> problemIds = findings.stream()
+                .filter(RemediationOffers::needsAction)
+                .map(Finding::id)
+                .collect(Collectors.toSet());
+        List<Callable<List<Assessment>>> tasks = new ArrayList<>();
+        for (SurveyedNode node : nodes) {
+            List<Remediation> remediations = Arrays.stream(Remediation.values())
+                    .filter(remediation -> !node.node().adopted()
+                            && problemIds.contains(remediation.id(node.node().name())))
+                    .toList();
+            if (!remediations.isEmpty()) {
+                tasks.add(() -> assess(node, remediations, hosts));
+            }
+        }
+        return new RemediationOffers(
+                nodes,
+                connectivity,
+                ParallelTasks.invokeAll(tasks).stream().flatMap(List::stream).toList());
+    }
+
+    private record Assessment(Remediation remediation, String node, RemediationStatus status) {}
+
+    /** Assesses remediations on a node. Returns an empty list if the node has become unreachable. */
+    private static List<Assessment> assess(SurveyedNode node, List<Remediation> remediations, RemoteHosts hosts)
+            throws InterruptedException {
+        try {
+            ScriptOutput survey = new NodeClient(
+                            node.node().name(), hosts.connect(node.node().access()))
+                    .probeRemediations(
+                            node.spec().addresses().vip(), node.node().address());
+            return remediations.stream()
+                    .map(remediation -> new Assessment(
+                            remediation,
+                            node.node().name(),
+                            Remediator.of(remediation).evaluate(node.spec(), node.node(), survey)))
+                    .toList();
+        } catch (ProblemException e) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Returns the finding with its remediations attached. A firewall that already allows all cluster traffic is
+     * reported as OK.
+     */
+    Finding attachTo(Finding finding) {
+        if (!needsAction(finding)) {
+            return finding;
+        }
+        return finding.check().equals(Remediation.FIREWALL.checkId())
+                        && statuses.get(finding.id()) instanceof RemediationStatus.NotNeeded notNeeded
+                ? CheckResult.ok(notNeeded.evidence()).toFinding(finding.check(), finding.node())
+                : finding.withOffers(offersFor(finding));
+    }
+
+    private List<RemediationOffer> offersFor(Finding finding) {
+        return switch (finding.check()) {
+            case "ip.vip.free" -> vipOffers();
+            case "time.skew" -> clockOffers(finding.node());
+            case "net.mesh.ports" -> firewallOffers(finding.node());
+            default ->
+                allOffers.stream()
+                        .filter(offer -> offer.id().equals(finding.id()))
+                        .toList();
+        };
+    }
+
+    /**
+     * Returns the firewall remediations of the nodes that the given node cannot reach, provided that each of them has a
+     * firewall with missing rules.
+     */
+    private List<RemediationOffer> firewallOffers(String node) {
+        Set<String> blockedNodes = connectivity.stream()
+                .filter(nodeConnectivity ->
+                        nodeConnectivity.source().node().name().equals(node))
+                .flatMap(nodeConnectivity -> nodeConnectivity.nodesWithBlockedPorts().stream())
+                .collect(Collectors.toSet());
+        List<RemediationOffer> offers = allOffers.stream()
+                .filter(offer -> offer.remediation() == Remediation.FIREWALL && blockedNodes.contains(offer.node()))
+                .toList();
+        return offers.size() == blockedNodes.size() ? offers : List.of();
+    }
+
+    /**
+     * Returns the node's own remediation if its clock is not synchronized. Otherwise the other nodes' clocks are wrong,
+     * and theirs are returned.
+     */
+    private List<RemediationOffer> clockOffers(String node) {
+        List<RemediationOffer> timeSyncOffers = allOffers.stream()
+                .filter(offer -> offer.remediation() == Remediation.TIME_SYNC)
+                .toList();
+        List<RemediationOffer> nodeOffers = timeSyncOffers.stream()
+                .filter(offer -> offer.node().equals(node))
+                .toList();
+        return nodeOffers.isEmpty() ? timeSyncOffers : nodeOffers;
+    }
+
+    /** Returns the remediations for a stale VIP, provided that only nodes with that leftover answer for it. */
+    private List<RemediationOffer> vipOffers() {
+        List<RemediationOffer> staleVipOffers = allOffers.stream()
+                .filter(offer -> offer.remediation() == Remediation.OLD_VIP)
+                .toList();
+        Set<String> macs = nodes.stream()
+                .filter(node -> staleVipOffers.stream()
+                        .anyMatch(offer -> offer.node().equals(node.node().name())))
+                .flatMap(node -> node.facts().macs().stream())
+                .collect(Collectors.toSet());
+        boolean onlyStaleHolders = nodes.stream()
+                .flatMap(
+                        node -> node.facts().neighborMac(node.spec().addresses().vip()).stream())
+                .allMatch(macs::contains);
+        return onlyStaleHolders ? staleVipOffers : List.of();
+    }
+
+    private static boolean needsAction(Finding finding) {
+        return finding.status() == Status.BLOCKING || finding.status() == Status.SHOULD_FIX;
+    }
+}

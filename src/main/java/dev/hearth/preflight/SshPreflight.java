@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.NetworkScanResult;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.node.ScriptOutput;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.Preflight;
+import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.Report;
+import dev.hearth.port.Preflight.Status;
+import dev.hearth.port.RemoteHosts;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/**
+ * Runs the preflight checks over SSH. All nodes are surveyed in parallel, then probe each other, and the results are
+ * evaluated by the lists of checks.
+ */
+public final class SshPreflight implements Preflight {
+    private static final List<String> IMAGE_HOSTS =
+            List.of("https://registry-1.docker.io/v2/", "https://ghcr.io/v2/", "https://quay.io/v2/");
+    static final List<NodeCheck> CHECKS = Stream.of(
+                    OperatingSystemChecks.ALL,
+                    HostNameChecks.ALL,
+                    ResourceChecks.ALL,
+                    NetworkChecks.ALL,
+                    LanInterfaceChecks.ALL,
+                    LeftoverChecks.ALL)
+            .flatMap(List::stream)
+            .toList();
+    private final RemoteHosts hosts;
+    private final LocalNetwork network;
+    private final InstantSource clock;
+
+    public SshPreflight(RemoteHosts hosts, LocalNetwork network, InstantSource clock) {
+        this.hosts = hosts;
+        this.network = network;
+        this.clock = clock;
+    }
+
+    @Override
+    public Report inspect(ClusterSpec spec) throws InterruptedException {
+        List<Finding> findings = new ArrayList<>();
+        List<SurveyedNode> surveyedNodes = new ArrayList<>();
+        List<Unreachable> unreachableNodes = new ArrayList<>();
+        for (SurveyResult result : ParallelTasks.invokeAll(spec.nodes().stream()
+                .<Callable<SurveyResult>>map(node -> () -> survey(spec, node))
+                .toList())) {
+            switch (result) {
+                // If it cannot create a temporary file, the survey ends before collecting anything else.
+                case Reachable(SurveyedNode surveyed)
+                when surveyed.survey().all("shell.tmp").contains("no") ->
+                    findings.add(surveyed.evaluate(OperatingSystemChecks.READ_ONLY));
+                case Reachable(SurveyedNode surveyed) -> surveyedNodes.add(surveyed);
+                case Unreachable unreachable -> unreachableNodes.add(unreachable);
+            }
+        }
+        boolean clusterExists = surveyedNodes.stream()
+                .anyMatch(surveyed -> isServerOfCluster(spec, surveyed.facts().k3s()));
+        for (Unreachable unreachable : unreachableNodes) {
+            Status status = clusterExists && unreachable.problem().code() == ProblemCode.SSH_UNREACHABLE
+                    ? Status.SHOULD_FIX
+                    : Status.BLOCKING;
+            findings.add(new Finding(
+                    "ssh",
+                    unreachable.node().name(),
+                    status,
+                    "",
+                    unreachable.problem().withArg("node", unreachable.node().name())));
+        }
+        for (SurveyedNode surveyed : surveyedNodes) {
+            findings.add(CheckResult.ok(surveyed.node().access().destination())
+                    .toFinding("ssh", surveyed.node().name()));
+            CHECKS.forEach(check -> findings.add(surveyed.evaluate(check)));
+        }
+        findings.addAll(new CrossNodeChecks(surveyedNodes).run());
+        new WorkstationReachabilityCheck(network).check(surveyedNodes).ifPresent(findings::add);
+        List<NodeConnectivity> connectivity = surveyedNodes.size() > 1 ? probeConnectivity(surveyedNodes) : List.of();
+        if (surveyedNodes.size() > 1) {
+            for (NodeConnectivity nodeConnectivity : connectivity) {
+                findings.add(nodeConnectivity
+                        .checkPorts()
+                        .toFinding(
+                                "net.mesh.ports",
+                                nodeConnectivity.source().node().name()));
+                if (NodeConnectivity.isJoining(nodeConnectivity.source(), surveyedNodes)) {
+                    findings.add(nodeConnectivity
+                            .checkVipReachable()
+                            .toFinding(
+                                    "add.api", nodeConnectivity.source().node().name()));
+                }
+                findings.add(nodeConnectivity
+                        .checkPathMtu(connectivity)
+                        .toFinding(
+                                "net.mtu.path", nodeConnectivity.source().node().name()));
+            }
+        }
+        RemediationOffers offers = RemediationOffers.collect(surveyedNodes, connectivity, findings, hosts);
+        findings.replaceAll(offers::attachTo);
+        return new Report(
+                clock.instant(), findings, observedOccupancy(spec, surveyedNodes), NodeLinks.collect(connectivity));
+    }
+
+    /**
+     * Returns whether a node is a server of this cluster. An existing cluster can do without an offline node if the
+     * user accepts that; a new cluster cannot.
+     */
+    private static boolean isServerOfCluster(ClusterSpec spec, NodeFacts.ExistingK3s k3s) {
+        return k3s.hasServerData() && k3s.cluster().filter(spec.name()::equals).isPresent();
+    }
+
+    private SurveyResult survey(ClusterSpec spec, NodeSpec node) throws InterruptedException {
+        try {
+            NodeClient shell = new NodeClient(node.name(), hosts.connect(node.access()));
+            Instant start = clock.instant();
+            NodeFacts facts =
+                    shell.collectFacts(spec.addresses().vip(), addressesToPing(spec, node), registryUrls(spec));
+            double nodeTime = facts.raw().number("time.now").orElse(start.toEpochMilli() / 1000.0);
+            Duration offset = Duration.ofMillis(Math.round(nodeTime * 1000) - start.toEpochMilli());
+            return new Reachable(new SurveyedNode(
+                    spec, node, facts, new ClockReading(offset, Duration.between(start, clock.instant()))));
+        } catch (ProblemException e) {
+            return new Unreachable(node, e.problem());
+        }
+    }
+
+    /**
+     * Runs the second and last round of commands. It needs all nodes at once, because each listens while the others
+     * probe.
+     */
+    private List<NodeConnectivity> probeConnectivity(List<SurveyedNode> surveyedNodes) throws InterruptedException {
+        return ParallelTasks.invokeAll(surveyedNodes.stream()
+                .<Callable<NodeConnectivity>>map(
+                        source -> () -> new NodeConnectivity(source, surveyedNodes, probePorts(source, surveyedNodes)))
+                .toList());
+    }
+
+    /** Runs the port probes on a node. Returns empty if the node has become unreachable. */
+    private Optional<ScriptOutput> probePorts(SurveyedNode source, List<SurveyedNode> surveyedNodes)
+            throws InterruptedException {
+        try {
+            return new NodeClient(
+                            source.node().name(), hosts.connect(source.node().access()))
+                    .testConnectivity(
+                            NodeConnectivity.inboundProbes(source, surveyedNodes),
+                            NodeConnectivity.outboundProbes(source, surveyedNodes),
+                            CrossNodeChecks.mtuOf(source)
+                                    .filter(mtu -> mtu.matches("[0-9]{3,5}"))
+                                    .map(Integer::valueOf)
+                                    .orElse(1500));
+        } catch (ProblemException e) {
+            return Optional.empty();
+        }
+    }
+
+    private NetworkScanResult observedOccupancy(ClusterSpec spec, List<SurveyedNode> surveyedNodes) {
+        return surveyedNodes.stream()
+                .map(surveyed -> NodeLanObservations.collect(
+                        surveyed.node(),
+                        surveyed.facts(),
+                        spec.addresses().lan().subnet()::contains,
+                        clock.instant()))
+                .reduce(NetworkScanResult.NONE, NetworkScanResult::merge);
+    }
+
+    /** Returns the VIP, a sample of the pool and the addresses of the other nodes. */
+    private static List<Ipv4> addressesToPing(ClusterSpec spec, NodeSpec node) {
+        return Stream.of(
+                        Stream.of(spec.addresses().vip()),
+                        AddressPoolSample.of(spec.addresses().pool()).stream(),
+                        spec.nodes().stream()
+                                .filter(other -> !other.equals(node))
+                                .map(NodeSpec::address))
+                .flatMap(each -> each)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the URLs of the image registries, or of the plan's mirrors if it has any. */
+    private static List<String> registryUrls(ClusterSpec spec) {
+        return spec.sources().registries().isEmpty()
+                ? IMAGE_HOSTS
+                : spec.sources().registries().values().stream()
+                        .flatMap(List::stream)
+                        .distinct()
+                        .map(endpoint -> endpoint.replaceAll("/$", "") + "/v2/")
+                        .toList();
+    }
+
+    private sealed interface SurveyResult {}
+
+    private record Reachable(SurveyedNode surveyed) implements SurveyResult {}
+
+    private record Unreachable(NodeSpec node, Problem problem) implements SurveyResult {}
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.LocalNetwork.TcpProbeResult;
+import dev.hearth.port.Preflight.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that the workstation can reach the servers' API port. Hearth connects to it without SSH, and therefore without
+ * the jump host.
+ *
+ * <p>Before k3s is installed, a server refuses the connection; a timeout indicates a firewall in between.
+ */
+record WorkstationReachabilityCheck(LocalNetwork network) {
+    static final String CHECK_ID = "net.desktop";
+
+    private static final int API_PORT = 6443;
+    /** Long enough for one TCP retransmission. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    /**
+     * Returns a finding if the port is blocked. A node's own firewall is a separate finding ({@code net.fw}), which
+     * Hearth can remediate.
+     */
+    Optional<Finding> check(List<SurveyedNode> nodes) throws InterruptedException {
+        String timedOut = ParallelTasks.invokeAll(nodes.stream()
+                        .filter(node -> node.isServer()
+                                && node.survey().all("net.firewall").isEmpty()
+                                && node.survey().all("net.byhand").isEmpty())
+                        .<Callable<Optional<String>>>map(node -> () -> findTimedOutEndpoint(node))
+                        .toList())
+                .stream()
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining(", "));
+        return timedOut.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        CheckResult.shouldFix(ProblemCode.PREFLIGHT_DESKTOP_WAY, timedOut, "6443/tcp, 80/tcp, 443/tcp")
+                                .toFinding(CHECK_ID, ""));
+    }
+
+    private Optional<String> findTimedOutEndpoint(SurveyedNode node) throws InterruptedException {
+        TcpProbeResult result = network.probeTcp(node.node().address(), API_PORT, TIMEOUT);
+        return result.state() == TcpProbeResult.State.SILENT
+                ? Optional.of(node.node().address() + ":" + API_PORT)
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,148 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.WorkloadImages;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeCommands;
+import dev.hearth.port.ArtifactRepository;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.UpstreamManifests;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Pre-pulls images on a node while earlier components are still being installed.
+ *
+ * <p>Only images with a pod on every node are pulled, so that no pull is wasted, and only for components that are not
+ * installed yet. No step waits for this one, and a failed pull is not an error here: the kubelet tries again, and the
+ * step that needs the pod reports the cause.
+ */
+public final class PullImagesStep implements Step {
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final StepId runtimeReady;
+    private final List<ImageSource> sources;
+    private final StepPorts ports;
+
+    /**
+     * An upstream manifest whose images are pulled.
+     *
+     * @param namespace the default for objects without a namespace
+     */
+    public record ImageSource(ReleaseFile manifest, String namespace) {
+        private List<KubernetesManifest> workloads(ArtifactRepository artifacts)
+                throws ProblemException, InterruptedException {
+            return new UpstreamManifests(artifacts, manifest)
+                    .manifests(namespace, files -> WorkloadImages.filterWorkloads(files.getFirst(), namespace));
+        }
+    }
+
+    /**
+     * Creates the step.
+     *
+     * @param runtimeReady the step after which the node can run containers
+     */
+    public PullImagesStep(
+            ClusterSpec spec, NodeSpec node, StepId runtimeReady, List<ImageSource> sources, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.runtimeReady = runtimeReady;
+        this.sources = List.copyOf(sources);
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onNodeWithoutLock(
+                StepIds.of(node, "pull-images"),
+                "join",
+                node,
+                RetryPolicy.pollUntil(Duration.ofMinutes(30), Duration.ofSeconds(20), "k3s ctr images ls"),
+                Edge.hard(runtimeReady, "containers"),
+                Edge.hard(StepIds.api(spec), "api"),
+                Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        if (context.wasApplied()) {
+            return ProbeResult.satisfied("asked for");
+        }
+        Set<String> required = requiredImages(context);
+        Set<String> absent = new TreeSet<>(required);
+        absent.removeAll(required.isEmpty() ? Set.of() : ports.shell(node).listImages());
+        return absent.isEmpty()
+                ? ProbeResult.satisfied(required.isEmpty() ? "0 images absent" : required.size() + " images")
+                : new ProbeResult.Needed(
+                        absent.size() + " images",
+                        absent.stream()
+                                .map(image -> new PlannedChange(PlannedChange.Verb.DOWNLOAD, image, node.name()))
+                                .toList());
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        Set<String> required = requiredImages(context);
+        int done = 0;
+        for (String image : required) {
+            context.reportProgress((double) done++ / required.size(), image);
+            try {
+                shell.runChecked(NodeCommands.pullImage(image));
+                context.log("pulled " + image);
+            } catch (ProblemException e) {
+                context.log("not pulled: " + image + ", " + e.problem().code().id() + " "
+                        + e.problem().detail());
+            }
+        }
+    }
+
+    private Set<String> requiredImages(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesObjects objects = ports.apis()
+                .open(spec.addresses().vip().toString(), context.require(OutputKeys.KUBECONFIG))
+                .objects();
+        Set<String> required = new TreeSet<>();
+        for (ImageSource source : sources) {
+            List<KubernetesManifest> workloads = source.workloads(ports.artifacts());
+            if (!isInstalled(workloads, objects)) {
+                required.addAll(WorkloadImages.of(workloads.stream()
+                                .map(YamlDocuments::mutableContent)
+                                .toList())
+                        .imagesOnEveryNode(spec.nodes().size()));
+            }
+        }
+        return required;
+    }
+
+    /** Returns whether any of the workloads exists. One is enough, because they are applied together. */
+    private static boolean isInstalled(List<KubernetesManifest> workloads, KubernetesObjects objects)
+            throws ProblemException, InterruptedException {
+        for (KubernetesManifest workload : workloads) {
+            if (objects.get(workload.ref()).isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

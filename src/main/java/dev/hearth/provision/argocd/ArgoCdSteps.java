@@ -1,0 +1,239 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.port.GitRemote;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.GitOpsRepository;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.manifest.UpstreamManifests;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Creates the steps that install Argo CD and make the cluster sync from its Git repository. */
+public final class ArgoCdSteps {
+    private static final String COMPONENT = "argo-cd";
+    private static final Duration UI_TIMEOUT = Duration.ofSeconds(4);
+
+    private ArgoCdSteps() {}
+
+    /**
+     * Returns the steps.
+     *
+     * @param after the recommended-order edges to earlier components
+     * @param earlierSteps the steps of all earlier components; their manifests are written to the repository
+     */
+    public static List<Step> steps(
+            ClusterSpec spec,
+            PlatformSpec platform,
+            Releases releases,
+            List<Edge> after,
+            StepPorts ports,
+            ExternalServices services,
+            List<Step> earlierSteps) {
+        PlannedRepository repository = new PlannedRepository(
+                platform.git(), services.git(), services.recoveryStorage().folder());
+        List<Step> steps = new ArrayList<>(installSteps(spec, platform, releases, after, ports, repository));
+        steps.add(new SaveAdminPasswordStep(
+                info(
+                        PlatformStepIds.ADMIN_PASSWORD,
+                        1,
+                        1,
+                        ArgoCdManifests.INITIAL_PASSWORD.toString(),
+                        Edge.hard(PlatformStepIds.ARGO_CD, "welcome")),
+                PasswordFile.ofArgoCd(services.recoveryStorage().folder()),
+                spec,
+                ports));
+        List<Step> all = new ArrayList<>(earlierSteps);
+        all.addAll(steps);
+        GitTreeBuilder treeBuilder = new GitTreeBuilder(all, repository, spec, ports);
+        if (repository.isReadableByCluster()) {
+            steps.add(new SealRepositoryCredentialStep(
+                    info(
+                            PlatformStepIds.REPOSITORY_CREDENTIAL,
+                            2,
+                            2,
+                            ArgoCdManifests.repositorySecret(repository.url(), Map.of())
+                                    .ref()
+                                    .toString(),
+                            Edge.hard(PlatformStepIds.ARGO_CD, "namespace"),
+                            Edge.hard(PlatformStepIds.SEALED_SECRETS, "controller")),
+                    repository,
+                    spec,
+                    ports));
+            steps.addAll(gitOpsSteps(spec, platform, treeBuilder, repository));
+        } else if (!(platform.git() instanceof GitTarget.None)) {
+            steps.add(writeRepositoryStep(
+                    spec,
+                    platform,
+                    treeBuilder,
+                    repository,
+                    Edge.hard(PlatformStepIds.ARGO_CD_UI, "tree"),
+                    Edge.hard(PlatformStepIds.UNUSED_ISSUERS, "tree")));
+        }
+        return steps;
+    }
+
+    /** Returns the repository through which plan changes reach the objects that Argo CD manages. */
+    public static GitOpsRepository gitOpsRepository(
+            ClusterSpec spec, PlatformSpec platform, ExternalServices services) {
+        PlannedRepository repository = new PlannedRepository(
+                platform.git(), services.git(), services.recoveryStorage().folder());
+        return repository.isReadableByCluster()
+                ? new ManagedGitOpsRepository(repository, spec.name())
+                : GitOpsRepository.none();
+    }
+
+    private static List<Step> installSteps(
+            ClusterSpec spec,
+            PlatformSpec platform,
+            Releases releases,
+            List<Edge> after,
+            StepPorts ports,
+            PlannedRepository repository) {
+        UpstreamManifests upstream = new UpstreamManifests(
+                ports.artifacts(), releases.component(COMPONENT).file(platform.highAvailability() ? "ha" : "manifest"));
+        StepInfo install = info(
+                PlatformStepIds.ARGO_CD,
+                10,
+                45,
+                ApplyManifestsStep.podsIn(ArgoCdManifests.NAMESPACE),
+                Stream.concat(
+                                Stream.of(
+                                        Edge.hard(StepIds.api(spec), "api"),
+                                        Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest")),
+                                after.stream())
+                        .toArray(Edge[]::new));
+        StepInfo uiInfo = info(
+                PlatformStepIds.ARGO_CD_UI,
+                3,
+                3,
+                "https://" + platform.host(ArgoCdManifests.HOST) + "/",
+                Edge.hard(PlatformStepIds.ARGO_CD, "serves"),
+                Edge.hard(PlatformStepIds.TRAEFIK_ADDRESS, "address"),
+                Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"));
+        return List.of(
+                new ApplyManifestsStep(
+                        install,
+                        context -> {
+                            Optional<String> key = findHostKey(repository);
+                            return upstream.manifests(
+                                    List.of(platform.git(), key),
+                                    files -> ArgoCdManifests.install(files.getFirst(), platform.git(), key));
+                        },
+                        spec,
+                        ports),
+                new ApplyManifestsStep(
+                        uiInfo,
+                        ApplyManifestsStep.ManifestSource.planned(() -> ArgoCdManifests.uiRoutes(platform)),
+                        (api, context) -> findUiFailure(
+                                spec.addresses().traefik(), platform.host(ArgoCdManifests.HOST), ports.network()),
+                        spec,
+                        ports));
+    }
+
+    private static List<Step> gitOpsSteps(
+            ClusterSpec spec, PlatformSpec platform, GitTreeBuilder treeBuilder, PlannedRepository repository) {
+        return List.of(
+                writeRepositoryStep(
+                        spec,
+                        platform,
+                        treeBuilder,
+                        repository,
+                        Edge.hard(PlatformStepIds.ARGO_CD_UI, "tree"),
+                        Edge.hard(PlatformStepIds.REPOSITORY_CREDENTIAL, "tree"),
+                        Edge.hard(PlatformStepIds.ROUTES, "tree"),
+                        Edge.hard(PlatformStepIds.UNUSED_ISSUERS, "tree")),
+                new CreateApplicationsStep(
+                        info(
+                                PlatformStepIds.APPLICATIONS,
+                                6,
+                                15,
+                                "Application argocd/*",
+                                Edge.hard(PlatformStepIds.REPOSITORY, "pushed"),
+                                Edge.hard(PlatformStepIds.REPOSITORY_CREDENTIAL, "read")),
+                        treeBuilder),
+                new EnableAutoSyncStep(
+                        info(
+                                PlatformStepIds.AUTO_SYNC,
+                                6,
+                                10,
+                                "Application argocd/root",
+                                Edge.hard(PlatformStepIds.APPLICATIONS, "no-difference")),
+                        treeBuilder),
+                new VerifyGitSyncStep(
+                        info(
+                                PlatformStepIds.GIT_SYNC_CHECK,
+                                8,
+                                15,
+                                "ConfigMap argocd/hearth-proof",
+                                Edge.hard(PlatformStepIds.AUTO_SYNC, "automatic")),
+                        treeBuilder,
+                        repository));
+    }
+
+    private static Step writeRepositoryStep(
+            ClusterSpec spec,
+            PlatformSpec platform,
+            GitTreeBuilder treeBuilder,
+            PlannedRepository repository,
+            Edge... edges) {
+        return new WriteRepositoryStep(
+                info(PlatformStepIds.REPOSITORY, 5, 5, repository.url(), edges),
+                treeBuilder,
+                repository,
+                spec.name(),
+                RepositoryReadme.render(spec, platform));
+    }
+
+    private static Optional<String> findHostKey(PlannedRepository repository) throws ProblemException {
+        if (!repository.isReadableByCluster()) {
+            return Optional.empty();
+        }
+        try (GitRemote git = repository.open()) {
+            return git.hostKey();
+        }
+    }
+
+    /**
+     * Requests the Argo CD UI from the workstation. Returns a description of the failure, or empty if it responds with
+     * 200.
+     */
+    private static Optional<String> findUiFailure(Ipv4 traefik, String host, LocalNetwork network)
+            throws InterruptedException {
+        Optional<LocalNetwork.HttpResult> response =
+                network.httpGet(new LocalNetwork.HttpTarget(traefik, host, true, "/"), UI_TIMEOUT);
+        return response.filter(found -> found.status() == 200).isPresent()
+                ? Optional.empty()
+                : Optional.of("https://" + host + "/ "
+                        + response.map(found -> String.valueOf(found.status())).orElse("silent"));
+    }
+
+    private static StepInfo info(StepId id, int minutes, int seconds, String pollTarget, Edge... edges) {
+        return StepInfos.onCluster(
+                id,
+                COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofMinutes(minutes), Duration.ofSeconds(seconds), pollTarget),
+                List.of(edges));
+    }
+}

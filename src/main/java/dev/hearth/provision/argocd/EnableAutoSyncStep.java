@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.GitOpsLayout;
+import dev.hearth.port.KubernetesApi;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Enables automatic sync and self-healing, and creates the root Application (app of apps). Nothing is pruned.
+ *
+ * <p>The running pods are recorded in the cluster just before and must be the same afterwards, except for workloads
+ * that the user changed in Git, which Argo CD applies at this point.
+ */
+final class EnableAutoSyncStep implements Step {
+    private final StepInfo info;
+    private final GitTreeBuilder treeBuilder;
+
+    EnableAutoSyncStep(StepInfo info, GitTreeBuilder treeBuilder) {
+        this.info = info;
+        this.treeBuilder = treeBuilder;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        GitOpsLayout tree = treeBuilder.build(context);
+        KubernetesApi api = treeBuilder.api(context);
+        List<PlannedChange> changes = new ArrayList<>();
+        List<String> waiting = new ArrayList<>();
+        int syncedCount = 0;
+        for (String name : applicationNames(tree)) {
+            Optional<ApplicationStatus> found = CreateApplicationsStep.findApplication(api, name);
+            if (found.filter(each -> each.hasAutomatedPolicy() && each.syncsFrom(tree.url(), tree.branch()))
+                    .isEmpty()) {
+                changes.add(new PlannedChange(
+                        found.isPresent() ? PlannedChange.Verb.CHANGE : PlannedChange.Verb.CREATE,
+                        ArgoCdManifests.application(name).toString(),
+                        "cluster"));
+            } else if (found.get().isSynced(Set.of()) && found.get().isHealthy()) {
+                syncedCount++;
+            } else if (ArgoCdManifests.hasAutoSync(found.get().application())) {
+                waiting.add(found.get().summary());
+            }
+        }
+        if (!changes.isEmpty()) {
+            return new ProbeResult.Needed(changes.size() + " Applications without automatic sync", changes);
+        }
+        PodSnapshot snapshot = PodSnapshot.load(api);
+        if (context.wasApplied()) {
+            List<String> restarted = snapshot.findRestarted(PodSnapshot.capture(api, namespaces(tree)));
+            if (!restarted.isEmpty()) {
+                return new ProbeResult.Impossible(
+                        Problem.blocking(ProblemCode.ARGO_RESTARTED, Map.of("pods", String.join(", ", restarted))));
+            }
+        }
+        return waiting.isEmpty()
+                ? ProbeResult.satisfied(syncedCount + " Applications Synced/Healthy"
+                        + (context.wasApplied() && snapshot.count() > 0
+                                ? ", " + snapshot.count() + " pods the same"
+                                : ""))
+                : ProbeResult.needed(String.join("; ", waiting));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        GitOpsLayout tree = treeBuilder.build(context);
+        KubernetesApi api = treeBuilder.api(context);
+        api.apply(PodSnapshot.capture(api, namespaces(tree))
+                .withoutPodsOf(treeBuilder.findUserModified(tree), api)
+                .toManifest());
+        for (GitOpsLayout.Component part : tree.components()) {
+            api.apply(tree.application(part, true));
+        }
+        KubernetesManifest root = tree.root();
+        context.log("apply " + root.ref());
+        api.apply(root);
+    }
+
+    private static List<String> applicationNames(GitOpsLayout tree) {
+        List<String> names = new ArrayList<>(
+                tree.components().stream().map(GitOpsLayout.Component::name).toList());
+        names.add(GitOpsLayout.ROOT);
+        return names;
+    }
+
+    private static List<String> namespaces(GitOpsLayout tree) {
+        return tree.components().stream()
+                .map(GitOpsLayout.Component::namespace)
+                .distinct()
+                .toList();
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.manifest.GitOpsLayout;
+import dev.hearth.manifest.SealedSecretSpec;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.port.GitRemote;
+import dev.hearth.provision.context.GitOpsRepository;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Commits plan changes to the repository that Hearth wrote earlier. Files that the user changed are kept. */
+final class ManagedGitOpsRepository implements GitOpsRepository {
+    private final PlannedRepository repository;
+    private final String cluster;
+
+    ManagedGitOpsRepository(PlannedRepository repository, String cluster) {
+        this.repository = repository;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public Map<ObjectRef, FileState> statesForUpdate(List<TrackedObject> objects)
+            throws ProblemException, InterruptedException {
+        try (GitRemote git = repository.open()) {
+            SortedMap<String, String> files = git.files(repository.branch());
+            ManagedFileIndex index = readIndex(files);
+            Map<ObjectRef, FileState> states = new HashMap<>();
+            for (TrackedObject each : objects) {
+                states.put(each.desired().ref(), index.stateForUpdate(path(each), content(each.desired()), files));
+            }
+            return states;
+        }
+    }
+
+    /**
+     * Matches by file name. A missing object has no annotation that names its Application, and no object belongs to two
+     * Applications.
+     */
+    @Override
+    public Set<ObjectRef> removed(List<ObjectRef> objects) throws ProblemException, InterruptedException {
+        try (GitRemote git = repository.open()) {
+            SortedMap<String, String> files = git.files(repository.branch());
+            Set<Path> deletedFiles = readIndex(files).checksums().keySet().stream()
+                    .filter(path -> !files.containsKey(path))
+                    .map(path -> Path.of(path).getFileName())
+                    .collect(Collectors.toSet());
+            return objects.stream()
+                    .filter(ref -> deletedFiles.contains(
+                            Path.of(GitOpsLayout.path("any", ref)).getFileName()))
+                    .collect(Collectors.toSet());
+        }
+    }
+
+    @Override
+    public void write(List<TrackedObject> objects) throws ProblemException, InterruptedException {
+        try (GitRemote git = repository.open()) {
+            Map<String, String> changed = objects.stream()
+                    .collect(Collectors.toMap(
+                            ManagedGitOpsRepository::path,
+                            each -> content(each.desired()),
+                            (one, same) -> same,
+                            TreeMap::new));
+            ManagedFileIndex index = readIndex(git.files(repository.branch()));
+            git.commit(
+                    repository.branch(),
+                    index.filesAfterWriting(changed),
+                    List.of(),
+                    "Change " + objects.size() + " objects as the plan of " + cluster + " says now");
+        }
+    }
+
+    @Override
+    public Map<ObjectRef, FileState> statesForRemoval(List<ObsoleteObject> objects)
+            throws ProblemException, InterruptedException {
+        try (GitRemote git = repository.open()) {
+            SortedMap<String, String> files = git.files(repository.branch());
+            ManagedFileIndex index = readIndex(files);
+            return objects.stream()
+                    .collect(Collectors.toMap(ObsoleteObject::ref, each -> index.stateForRemoval(path(each), files)));
+        }
+    }
+
+    @Override
+    public void remove(List<ObsoleteObject> objects) throws ProblemException, InterruptedException {
+        try (GitRemote git = repository.open()) {
+            List<String> paths =
+                    objects.stream().map(ManagedGitOpsRepository::path).toList();
+            ManagedFileIndex index = readIndex(git.files(repository.branch()));
+            git.commit(
+                    repository.branch(),
+                    index.filesAfterRemoving(paths),
+                    paths,
+                    "Remove " + objects.size() + " objects that the plan of " + cluster + " does not know any more");
+        }
+    }
+
+    /** Reads the file index. It is empty in another cluster's branch, where this cluster must not change anything. */
+    private ManagedFileIndex readIndex(SortedMap<String, String> files) {
+        return ManagedFileIndex.read(files, cluster).orElse(ManagedFileIndex.empty(cluster));
+    }
+
+    private static String path(ObsoleteObject object) {
+        return GitOpsLayout.path(object.application(), object.ref());
+    }
+
+    private static String path(TrackedObject object) {
+        return GitOpsLayout.path(object.application(), object.desired().ref());
+    }
+
+    /**
+     * Returns the file content as the tree has it. A SealedSecret is stored in the form in which it is read back from
+     * the cluster.
+     */
+    private static String content(KubernetesManifest desired) {
+        boolean sealed = desired.ref().kind().equals(SealedSecretSpec.KIND);
+        return sealed
+                ? GitOpsLayout.exportSealedSecret(new LiveObject(desired.ref(), YamlDocuments.mutableContent(desired)))
+                        .yaml()
+                : desired.yaml();
+    }
+}

@@ -1,0 +1,87 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.platform.ReplicaIncrease;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.GitRemote;
+import dev.hearth.provision.context.ExternalServices;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Finds replica increases that make sense with three nodes in the plan's repository, and commits them on request. */
+public final class ReplicaAdvisor {
+    private ReplicaAdvisor() {}
+
+    /**
+     * Returns the suggestions. There are none with fewer than three nodes. Without a repository, only Argo CD is
+     * considered.
+     */
+    public static List<ReplicaIncrease> findSuggestions(ClusterSpec spec, ExternalServices services)
+            throws ProblemException, InterruptedException {
+        List<ReplicaIncrease> suggestions = new ArrayList<>();
+        Optional<PlannedRepository> repository = findRepository(spec, services);
+        if (repository.isPresent()) {
+            try (GitRemote git = repository.get().open()) {
+                suggestions.addAll(
+                        ReplicaIncrease.findIn(git.files(repository.get().branch())));
+            }
+        }
+        if (ReplicaIncrease.appliesToArgoCd(spec.platform(), spec.nodes().size())) {
+            suggestions.add(new ReplicaIncrease(ReplicaIncrease.Target.ARGOCD, List.of()));
+        }
+        return List.copyOf(suggestions);
+    }
+
+    /**
+     * Commits the increase on the current head of the branch, never with force.
+     *
+     * @param kind an increase in the user's files; Argo CD's replicas follow the plan instead
+     * @return the commit, or empty if no file specifies two replicas any more
+     * @throws ProblemException as {@link GitRemote}
+     */
+    public static Optional<String> push(ClusterSpec spec, ReplicaIncrease.Target kind, ExternalServices services)
+            throws ProblemException, InterruptedException {
+        Optional<PlannedRepository> repository = findRepository(spec, services);
+        if (repository.isEmpty()) {
+            return Optional.empty();
+        }
+        try (GitRemote git = repository.get().open()) {
+            SortedMap<String, String> files = git.files(repository.get().branch());
+            Optional<ReplicaIncrease> suggestion = ReplicaIncrease.findIn(files).stream()
+                    .filter(each -> each.target() == kind)
+                    .findFirst();
+            return suggestion.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(git.commit(
+                            repository.get().branch(),
+                            suggestion.get().applyTo(files),
+                            List.of(),
+                            commitMessage(kind)));
+        }
+    }
+
+    private static String commitMessage(ReplicaIncrease.Target kind) {
+        return switch (kind) {
+            case POSTGRES -> "Run PostgreSQL three times, now that there are three nodes";
+            case VOLUMES -> "Keep new volumes three times, now that there are three nodes";
+            case ARGOCD -> throw new IllegalArgumentException("a run writes Hearth's own files");
+        };
+    }
+
+    private static Optional<PlannedRepository> findRepository(ClusterSpec spec, ExternalServices services) {
+        PlatformSpec platform = spec.platform();
+        return platform == null
+                        || platform.git() instanceof GitTarget.None
+                        || spec.nodes().size() < ReplicaIncrease.MIN_NODES
+                ? Optional.empty()
+                : Optional.of(new PlannedRepository(
+                        platform.git(),
+                        services.git(),
+                        services.recoveryStorage().folder()));
+    }
+}

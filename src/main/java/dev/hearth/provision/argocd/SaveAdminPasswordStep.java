@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.context.PlatformOutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.PlatformStepIds;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Moves Argo CD's initial admin password out of the cluster, where anyone who can read the namespace's Secrets could
+ * find it.
+ *
+ * <p>The password is saved locally before the Secret is deleted, so an interrupted run loses nothing. The file has mode
+ * 0600 and is in the cluster folder, next to a kubeconfig that has more privileges. It is deleted once the user has
+ * taken the password. If the user has changed the password, there is no Secret and nothing to do.
+ */
+final class SaveAdminPasswordStep implements Step {
+    private final StepInfo info;
+    private final PasswordFile file;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    SaveAdminPasswordStep(StepInfo info, PasswordFile file, ClusterSpec spec, StepPorts ports) {
+        this.info = info;
+        this.file = file;
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(
+                new PlannedChange(
+                        PlannedChange.Verb.WRITE, String.valueOf(file.path().getFileName()), "desktop"),
+                new PlannedChange(PlannedChange.Verb.REMOVE, ArgoCdManifests.INITIAL_PASSWORD.toString(), "cluster"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        if (objects(context).get(ArgoCdManifests.INITIAL_PASSWORD).isPresent()) {
+            return new ProbeResult.Needed(ArgoCdManifests.INITIAL_PASSWORD + " in the cluster", plannedChanges());
+        }
+        // Argo CD creates the Secret when it starts, so its absence before that means nothing.
+        context.requireSucceeded(PlatformStepIds.ARGO_CD);
+        Optional<Secret> saved = file.read();
+        return new ProbeResult.Satisfied(
+                saved.map(password -> StepOutputs.of(PlatformOutputKeys.ADMIN_PASSWORD, password))
+                        .orElse(StepOutputs.none()),
+                ArgoCdManifests.INITIAL_PASSWORD + " removed"
+                        + (saved.isPresent() ? ", saved in " + file.path().getFileName() : ""));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesObjects objects = objects(context);
+        Optional<LiveObject> initialSecret = objects.get(ArgoCdManifests.INITIAL_PASSWORD);
+        Optional<String> password = initialSecret.flatMap(secret -> secret.text("data", "password"));
+        if (password.isPresent()) {
+            file.write(Secret.of(Base64.getMimeDecoder().decode(password.get())));
+        }
+        objects.delete(ArgoCdManifests.INITIAL_PASSWORD);
+    }
+
+    private KubernetesObjects objects(StepContext context) throws ProblemException {
+        return ports.openApiAtVip(spec, context).objects();
+    }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.SealedSecretSpec;
+import dev.hearth.port.GitRemote;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.sealedsecrets.SecretSealing;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Gives Argo CD its repository credential as a SealedSecret. The probe inspects the decrypted Secret. */
+final class SealRepositoryCredentialStep implements Step {
+    private final ApplyManifestsStep delegate;
+    private final PlannedRepository repository;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    SealRepositoryCredentialStep(StepInfo info, PlannedRepository repository, ClusterSpec spec, StepPorts ports) {
+        this.repository = repository;
+        this.delegate = SecretSealing.step(info, context -> desiredSecret(repository), spec, ports);
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return delegate.info();
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(new PlannedChange(
+                PlannedChange.Verb.CREATE,
+                ArgoCdManifests.repositorySecret(repository.url(), Map.of())
+                        .ref()
+                        .toString(),
+                "cluster"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        // Open the API first: requesting the credential generates a key, unless the cluster already has one.
+        KubernetesApi api = ports.openApiAtVip(spec, context);
+        SealedSecretSpec desired = desiredSecret(repository);
+        Optional<LiveObject> secret = api.objects().get(desired.secretRef());
+        return secret.filter(desired::matchesSecret).isPresent()
+                ? ProbeResult.satisfied(desired.secretRef() + " unsealed, "
+                        + String.join(
+                                " ", new java.util.TreeSet<>(desired.data().keySet())))
+                : delegate.probe(context);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        delegate.apply(context);
+    }
+
+    private static SealedSecretSpec desiredSecret(PlannedRepository repository) throws ProblemException {
+        try (GitRemote git = repository.open()) {
+            return ArgoCdManifests.repositorySecret(repository.url(), git.readCredential());
+        }
+    }
+}

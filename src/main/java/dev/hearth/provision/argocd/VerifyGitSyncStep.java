@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.GitOpsLayout;
+import dev.hearth.port.GitRemote;
+import dev.hearth.port.KubernetesApi;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Verifies GitOps end to end: pushes a ConfigMap, waits until it appears in the cluster, and removes it again.
+ *
+ * <p>This happens only once; the commit is recorded on the root Application. An interrupted run leaves at most the
+ * ConfigMap, and the next run starts over. This is Argo CD's first automatic sync, so every component's steps must
+ * still be satisfied afterwards.
+ */
+final class VerifyGitSyncStep implements Step {
+    private static final String VERIFIED_ANNOTATION = "hearth.dev/proved-by";
+    private static final String APPLICATION = "argocd";
+    private static final ObjectRef TEST_CONFIG_MAP =
+            new ObjectRef("v1", "ConfigMap", ArgoCdManifests.NAMESPACE, "hearth-proof");
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final int MAX_POLLS = 180;
+    private final StepInfo info;
+    private final GitTreeBuilder treeBuilder;
+    private final PlannedRepository repository;
+
+    VerifyGitSyncStep(StepInfo info, GitTreeBuilder treeBuilder, PlannedRepository repository) {
+        this.info = info;
+        this.treeBuilder = treeBuilder;
+        this.repository = repository;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(
+                new PlannedChange(PlannedChange.Verb.CREATE, TEST_CONFIG_MAP.toString(), "cluster"),
+                new PlannedChange(PlannedChange.Verb.REMOVE, TEST_CONFIG_MAP.toString(), "cluster"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Optional<String> verifiedCommit = treeBuilder
+                .api(context)
+                .objects()
+                .get(ArgoCdManifests.application(GitOpsLayout.ROOT))
+                .map(root -> root.stringMap("metadata", "annotations").get(VERIFIED_ANNOTATION));
+        if (verifiedCommit.isPresent() && context.wasApplied()) {
+            // This also records what Argo CD wrote into the objects, so that the next probe need not compare them
+            // again.
+            List<String> unsatisfied = treeBuilder.findUnsatisfiedSteps(context);
+            if (!unsatisfied.isEmpty()) {
+                return ProbeResult.needed(String.join("; ", unsatisfied));
+            }
+        }
+        return verifiedCommit
+                .map(commit -> ProbeResult.satisfied("commit " + commit + " arrived"))
+                .orElseGet(() -> new ProbeResult.Needed("0 pushes arrived", plannedChanges()));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesApi api = treeBuilder.api(context);
+        String value = UUID.randomUUID().toString();
+        KubernetesManifest testManifest = ArgoCdManifests.configMap(TEST_CONFIG_MAP, Map.of("proof", value));
+        String path = GitOpsLayout.path(APPLICATION, TEST_CONFIG_MAP);
+        try (GitRemote git = repository.open()) {
+            String pushed = git.commit(
+                    repository.branch(),
+                    Map.of(path, testManifest.yaml()),
+                    List.of(),
+                    "Prove that a push arrives in the cluster");
+            context.log("commit " + pushed);
+            awaitSync(
+                    context,
+                    api,
+                    0,
+                    found -> found.flatMap(map -> map.text("data", "proof"))
+                            .filter(value::equals)
+                            .isPresent(),
+                    TEST_CONFIG_MAP);
+            String removed = git.commit(repository.branch(), Map.of(), List.of(path), "Take the proof away again");
+            context.log("commit " + removed);
+            // Self-healing would recreate the ConfigMap if it were deleted before Argo CD has seen the removal.
+            awaitSync(
+                    context,
+                    api,
+                    MAX_POLLS,
+                    found -> found.map(ApplicationStatus::new)
+                            .filter(each -> each.revision().equals(removed))
+                            .isPresent(),
+                    ArgoCdManifests.application(APPLICATION));
+            api.objects().delete(TEST_CONFIG_MAP);
+            api.objects().annotate(ArgoCdManifests.application(GitOpsLayout.ROOT), Map.of(VERIFIED_ANNOTATION, pushed));
+        }
+    }
+
+    @FunctionalInterface
+    private interface SyncCondition {
+        boolean isMet(Optional<LiveObject> found);
+    }
+
+    private static void awaitSync(
+            StepContext context, KubernetesApi api, int completedPolls, SyncCondition condition, ObjectRef target)
+            throws ProblemException, InterruptedException {
+        CreateApplicationsStep.refresh(api, APPLICATION);
+        for (int poll = 0; poll < MAX_POLLS; poll++) {
+            if (condition.isMet(api.objects().get(target))) {
+                return;
+            }
+            context.reportProgress((double) (completedPolls + poll) / (2 * MAX_POLLS), target.toString());
+            context.sleep(POLL_INTERVAL);
+        }
+        String summary = CreateApplicationsStep.findApplication(api, APPLICATION)
+                .map(ApplicationStatus::summary)
+                .orElse("");
+        throw Problem.blocking(ProblemCode.ARGO_CANNOT_COMPARE, Map.of("application", APPLICATION))
+                .withDetail(summary)
+                .asException();
+    }
+}

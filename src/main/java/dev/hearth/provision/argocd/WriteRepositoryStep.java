@@ -1,0 +1,204 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import dev.hearth.domain.platform.GitOwnershipMarker;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.GitOpsLayout;
+import dev.hearth.port.GitRemote;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Writes the manifest tree in one commit and pushes it, never with force.
+ *
+ * <p>If the branch has unrelated files or belongs to another cluster, the step writes to a branch of its own and asks
+ * the user what to do. Files that the user changed are kept; Hearth's other changes are written alongside them.
+ */
+final class WriteRepositoryStep implements Step {
+    private static final String OWN_BRANCH_PREFIX = "hearth/";
+    private static final int SHORT_COMMIT_LENGTH = 8;
+    private final StepInfo info;
+    private final GitTreeBuilder treeBuilder;
+    private final PlannedRepository repository;
+    private final String cluster;
+    private final String readme;
+
+    WriteRepositoryStep(
+            StepInfo info, GitTreeBuilder treeBuilder, PlannedRepository repository, String cluster, String readme) {
+        this.info = info;
+        this.treeBuilder = treeBuilder;
+        this.repository = repository;
+        this.cluster = cluster;
+        this.readme = readme;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(
+                new PlannedChange(PlannedChange.Verb.WRITE, repository.url() + " " + repository.branch(), "desktop"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        GitOpsLayout tree = treeBuilder.build(context);
+        try (GitRemote git = repository.open()) {
+            BranchState state = inspect(git, tree);
+            if (!state.changes().isEmpty()) {
+                return new ProbeResult.Needed(
+                        state.changes().writes().size() + " files to write, "
+                                + state.changes().removals().size() + " to remove",
+                        List.of(new PlannedChange(
+                                PlannedChange.Verb.WRITE, repository.url() + " " + state.branch(), "desktop")));
+            }
+            if (state.foreign()) {
+                return new ProbeResult.Impossible(notEmptyProblem(state));
+            }
+            String commit =
+                    state.head().map(id -> id.substring(0, SHORT_COMMIT_LENGTH)).orElse("-");
+            return ProbeResult.satisfied(tree.files().size() + " files in " + state.branch() + " at " + commit
+                    + (state.changes().userModified().isEmpty()
+                            ? ""
+                            : ", kept as changed by others: "
+                                    + String.join(", ", state.changes().userModified()))
+                    + (state.changes().images().isEmpty()
+                            ? ""
+                            : ", " + GitOwnershipMarker.IMAGE_DRIFT_PREFIX
+                                    + String.join(", ", state.changes().images())));
+        } catch (ProblemException e) {
+            throw withPublicKey(e);
+        }
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        GitOpsLayout tree = treeBuilder.build(context);
+        try (GitRemote git = repository.open()) {
+            BranchState state = inspect(git, tree);
+            if (!state.changes().isEmpty()) {
+                String commit = git.commit(
+                        state.branch(),
+                        state.changes().writes(),
+                        state.changes().removals(),
+                        "Write the cluster " + cluster + " as Hearth set it up");
+                context.log("commit " + commit + " on " + state.branch());
+            }
+            if (state.foreign()) {
+                throw notEmptyProblem(state).asException();
+            }
+        } catch (ProblemException e) {
+            throw withPublicKey(e);
+        }
+    }
+
+    /**
+     * The state of the branch to be written.
+     *
+     * @param branch the branch that is written to
+     * @param head its head commit; empty if it has none yet
+     * @param otherCluster the other cluster that the requested branch belongs to
+     * @param existingFiles the existing files in the requested branch
+     */
+    private record BranchState(
+            String branch,
+            Optional<String> head,
+            boolean foreign,
+            Optional<String> otherCluster,
+            List<String> existingFiles,
+            ManagedFileIndex.Changes changes) {}
+
+    private BranchState inspect(GitRemote git, GitOpsLayout tree) throws ProblemException, InterruptedException {
+        GitRemote.BranchSnapshot snapshot = git.snapshot(repository.branch());
+        SortedMap<String, String> heads = snapshot.heads();
+        SortedMap<String, String> files = snapshot.files();
+        Optional<String> otherCluster = GitOwnershipMarker.findOtherOwner(files, cluster);
+        boolean isFresh = heads.isEmpty()
+                || repository.branch().startsWith(OWN_BRANCH_PREFIX)
+                || (heads.containsKey(repository.branch())
+                        && files.keySet().stream().allMatch(WriteRepositoryStep::isStarterFile));
+        boolean foreign = otherCluster.isPresent()
+                || (ManagedFileIndex.read(files, cluster).isEmpty() && !isFresh);
+        String branch = foreign ? OWN_BRANCH_PREFIX + cluster : repository.branch();
+        SortedMap<String, String> branchFiles = foreign ? git.files(branch) : files;
+        ManagedFileIndex index = ManagedFileIndex.read(branchFiles, cluster).orElse(ManagedFileIndex.empty(cluster));
+        SortedMap<String, String> desired = tree.files();
+        if (!branchFiles.containsKey("README.md") || index.checksums().containsKey("README.md")) {
+            desired.put("README.md", readme);
+        }
+        ManagedFileIndex.Changes changes =
+                GitOwnershipMarker.findOtherOwner(branchFiles, cluster).isPresent()
+                        ? ManagedFileIndex.Changes.empty()
+                        : index.computeChanges(desired, branchFiles, tree::belongsToUpgradedComponent);
+        if (!heads.isEmpty() && !heads.containsKey(branch)) {
+            SortedMap<String, String> baseFiles = git.initialFiles();
+            boolean baseIsOtherCluster =
+                    GitOwnershipMarker.findOtherOwner(baseFiles, cluster).isPresent();
+            // Argo CD would apply unrelated files in the folders that it syncs. None of another cluster's files are
+            // useful.
+            changes = ManagedFileIndex.read(baseFiles, cluster).isPresent()
+                    ? changes
+                    : changes.replacing(baseFiles.keySet().stream()
+                            .filter(path -> baseIsOtherCluster || tree.isSyncedPath(path))
+                            .toList());
+        }
+        return new BranchState(
+                branch,
+                Optional.ofNullable(heads.get(branch)),
+                foreign,
+                otherCluster,
+                List.copyOf(files.keySet()),
+                changes);
+    }
+
+    /** Returns whether the path is a file that Git hosts add to a new repository. */
+    private static boolean isStarterFile(String path) {
+        return path.matches("(?i)(readme|licen[cs]e)(\\.[a-z]+)?|\\.gitignore|\\.gitattributes");
+    }
+
+    private Problem notEmptyProblem(BranchState state) {
+        String found = state.existingFiles().isEmpty()
+                ? "-"
+                : state.existingFiles().size() + " ("
+                        + String.join(
+                                ", ",
+                                state.existingFiles()
+                                        .subList(
+                                                0,
+                                                Math.min(
+                                                        3, state.existingFiles().size()))) + ")";
+        Problem problem = Problem.blocking(
+                ProblemCode.GIT_NOT_EMPTY,
+                Map.of("url", repository.url(), "branch", repository.branch(), "found", found, "kept", state.branch()));
+        return state.otherCluster()
+                .map(owner -> problem.withArg("code", "another").withArg("owner", owner))
+                .orElse(problem);
+    }
+
+    /**
+     * Adds the public key to an authentication failure, because the user needs it to register the key with the Git
+     * host.
+     */
+    private ProblemException withPublicKey(ProblemException e) throws ProblemException {
+        if (e.problem().code() != ProblemCode.GIT_REFUSED && e.problem().code() != ProblemCode.GIT_MISSING) {
+            return e;
+        }
+        try (GitRemote git = repository.open()) {
+            return git.publicKey()
+                    .map(key -> new ProblemException(e.problem().withDetail(key), e))
+                    .orElse(e);
+        }
+    }
+}

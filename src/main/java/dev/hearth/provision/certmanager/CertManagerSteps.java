@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.platform.AcmeRateLimits;
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.CertificateSource.Acme;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.PrivateCaManifests;
+import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.PlatformOutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.manifest.AwaitWebhookStep;
+import dev.hearth.provision.manifest.UpstreamManifests;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Creates the steps that install cert-manager and obtain the wildcard certificate that Traefik serves, through DNS-01
+ * or from a private CA.
+ */
+public final class CertManagerSteps {
+    private static final String COMPONENT = "cert-manager";
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private CertManagerSteps() {}
+
+    /**
+     * Returns the steps.
+     *
+     * @param after the last step of the preceding component in the recommended order
+     */
+    public static List<Step> steps(
+            ClusterSpec spec,
+            PlatformSpec platform,
+            Releases releases,
+            StepId after,
+            StepPorts ports,
+            ExternalServices services) {
+        List<Step> steps = new ArrayList<>();
+        UpstreamManifests upstream = new UpstreamManifests(
+                ports.artifacts(), releases.component(COMPONENT).file("manifest"));
+        List<Edge> edges = new ArrayList<>(List.of(
+                Edge.hard(StepIds.api(spec), "api"),
+                Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest"),
+                Edge.recommended(after, "order")));
+        if (platform.certificates() instanceof Acme acme) {
+            steps.add(new TestDnsCredentialStep(platform.domain(), acme, spec, ports, services));
+            edges.add(Edge.hard(PlatformStepIds.DNS_TEST, "resolvers"));
+        }
+        StepInfo install = StepInfos.onCluster(
+                PlatformStepIds.CERT_MANAGER,
+                COMPONENT,
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(6),
+                        Duration.ofSeconds(30),
+                        ApplyManifestsStep.podsIn(CertManagerManifests.NAMESPACE)),
+                edges);
+        StepInfo webhook = info(
+                PlatformStepIds.CERT_MANAGER_WEBHOOK,
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(5),
+                "dry run of " + CertManagerManifests.webhookTestObject().ref(),
+                Edge.hard(PlatformStepIds.CERT_MANAGER, "webhook"));
+        // Fallback for an exported script, for which the DNS test has not run.
+        boolean isPublicCa = platform.certificates() instanceof Acme acme
+                && acme.servers().caaIdentifier().isPresent();
+        steps.add(new ApplyManifestsStep(
+                install,
+                context -> {
+                    boolean usePublicResolvers = context.find(PlatformOutputKeys.USE_PUBLIC_RESOLVERS)
+                            .orElse(isPublicCa);
+                    return upstream.manifests(
+                            usePublicResolvers,
+                            files -> CertManagerManifests.install(files.getFirst(), usePublicResolvers));
+                },
+                spec,
+                ports));
+        steps.add(new AwaitWebhookStep(webhook, CertManagerManifests.webhookTestObject(), spec, ports));
+        steps.addAll(
+                switch (platform.certificates()) {
+                    case Acme acme -> acmeSteps(spec, platform, acme, ports, services);
+                    case CertificateSource.PrivateCa privateCa -> privateCaSteps(spec, platform, ports, services);
+                });
+        StepInfo cleanup = info(
+                PlatformStepIds.UNUSED_ISSUERS,
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(2),
+                "objects of another way",
+                Edge.hard(PlatformStepIds.CERTIFICATE, "replaced"));
+        steps.add(new RemoveUnusedIssuersStep(
+                cleanup,
+                platform.certificates() instanceof Acme ? PrivateCaManifests.OBJECTS : AcmeIssuerManifests.OBJECTS,
+                spec,
+                ports));
+        return List.copyOf(steps);
+    }
+
+    private static List<Step> acmeSteps(
+            ClusterSpec spec, PlatformSpec platform, Acme acme, StepPorts ports, ExternalServices services) {
+        StepInfo credential = info(
+                PlatformStepIds.DNS_CREDENTIAL,
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(3),
+                AcmeIssuerManifests.CREDENTIAL.toString(),
+                Edge.hard(PlatformStepIds.SEALED_SECRETS, "unseal"),
+                Edge.hard(PlatformStepIds.CERT_MANAGER, "namespace"));
+        List<Step> steps = new ArrayList<>();
+        List<Edge> edges = new ArrayList<>(List.of(
+                Edge.hard(PlatformStepIds.CERT_MANAGER_WEBHOOK, "webhook"),
+                Edge.hard(PlatformStepIds.DNS_CREDENTIAL, "credential")));
+        restoreStep(AcmeIssuerManifests.PRODUCTION, spec, platform, ports, services)
+                .ifPresent(step -> {
+                    steps.add(step);
+                    edges.add(Edge.hard(PlatformStepIds.ACME_ACCOUNTS, "account"));
+                });
+        StepInfo staging = info(
+                PlatformStepIds.STAGING_CERTIFICATE,
+                Duration.ofMinutes(15),
+                Duration.ofSeconds(100),
+                CertManagerManifests.STAGING.toString(),
+                edges.toArray(Edge[]::new));
+        StepInfo production = info(
+                PlatformStepIds.CERTIFICATE,
+                Duration.ofMinutes(15),
+                Duration.ofSeconds(100),
+                CertManagerManifests.WILDCARD.toString(),
+                Edge.hard(PlatformStepIds.STAGING_CERTIFICATE, "staging"));
+        DesiredCertificate stagingCertificate = new DesiredCertificate(
+                prepend(
+                        AcmeIssuerManifests.staging(acme),
+                        CertManagerManifests.staging(
+                                platform,
+                                AcmeIssuerManifests.STAGING,
+                                AcmeIssuerManifests.solverIdentity(acme.provider()))),
+                AcmeIssuerManifests.STAGING,
+                CertManagerManifests.STAGING,
+                CertManagerManifests.STAGING_SECRET,
+                Optional.of(new AcmeErrorClassifier(
+                        platform.domain(), acme, acme.servers().staging())),
+                0);
+        int weeklyLimit = AcmeRateLimits.of(acme.servers())
+                .map(AcmeRateLimits::duplicateCertificates)
+                .orElse(0);
+        DesiredCertificate servedCertificate = wildcard(
+                AcmeIssuerManifests.PRODUCTION,
+                prepend(
+                        AcmeIssuerManifests.production(acme),
+                        CertManagerManifests.wildcard(platform, AcmeIssuerManifests.PRODUCTION)),
+                Optional.of(new AcmeErrorClassifier(
+                        platform.domain(), acme, acme.servers().production())),
+                weeklyLimit);
+        steps.add(new SealDnsCredentialStep(
+                credential, acme.provider(), services.recoveryStorage().secrets(), spec, ports));
+        steps.add(new IssueCertificateStep(staging, stagingCertificate, spec, ports));
+        steps.add(new IssueCertificateStep(production, servedCertificate, spec, ports));
+        return steps;
+    }
+
+    private static Optional<Step> restoreStep(
+            ObjectRef issuer, ClusterSpec spec, PlatformSpec platform, StepPorts ports, ExternalServices services) {
+        return Optional.ofNullable(platform.recovery().restore())
+                .map(kit -> new RestoreIssuerSecretsStep(
+                        info(
+                                PlatformStepIds.ACME_ACCOUNTS,
+                                Duration.ofMinutes(2),
+                                Duration.ofSeconds(3),
+                                kit,
+                                Edge.hard(PlatformStepIds.CERT_MANAGER, "namespace")),
+                        issuer,
+                        Path.of(kit),
+                        spec,
+                        ports,
+                        services.recoveryStorage()));
+    }
+
+    private static List<Step> privateCaSteps(
+            ClusterSpec spec, PlatformSpec platform, StepPorts ports, ExternalServices services) {
+        List<Edge> edges = new ArrayList<>(List.of(Edge.hard(PlatformStepIds.CERT_MANAGER_WEBHOOK, "webhook")));
+        Optional<Step> restoreStep = restoreStep(PrivateCaManifests.ISSUER, spec, platform, ports, services);
+        restoreStep.ifPresent(step -> edges.add(Edge.hard(PlatformStepIds.ACME_ACCOUNTS, "account")));
+        StepInfo caInfo = info(
+                PlatformStepIds.PRIVATE_CA,
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(3),
+                PrivateCaManifests.CERTIFICATE.toString(),
+                edges.toArray(Edge[]::new));
+        StepInfo certificate = info(
+                PlatformStepIds.CERTIFICATE,
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(3),
+                CertManagerManifests.WILDCARD.toString(),
+                Edge.hard(PlatformStepIds.PRIVATE_CA, "authority"));
+        DesiredCertificate caCertificate = new DesiredCertificate(
+                PrivateCaManifests.manifests(spec.name()),
+                PrivateCaManifests.SELF_SIGNED_ISSUER,
+                PrivateCaManifests.CERTIFICATE,
+                PrivateCaManifests.SECRET,
+                Optional.empty(),
+                0);
+        DesiredCertificate servedCertificate = wildcard(
+                PrivateCaManifests.ISSUER,
+                CertManagerManifests.wildcard(platform, PrivateCaManifests.ISSUER),
+                Optional.empty(),
+                0);
+        return Stream.concat(
+                        restoreStep.stream(),
+                        Stream.of(
+                                new IssueCertificateStep(caInfo, caCertificate, spec, ports),
+                                new IssueCertificateStep(certificate, servedCertificate, spec, ports)))
+                .toList();
+    }
+
+    private static DesiredCertificate wildcard(
+            ObjectRef issuer,
+            List<KubernetesManifest> manifests,
+            Optional<AcmeErrorClassifier> errorClassifier,
+            int weeklyLimit) {
+        return new DesiredCertificate(
+                manifests,
+                issuer,
+                CertManagerManifests.WILDCARD,
+                TraefikManifests.CERTIFICATE,
+                errorClassifier,
+                weeklyLimit);
+    }
+
+    private static List<KubernetesManifest> prepend(KubernetesManifest issuer, List<KubernetesManifest> others) {
+        return Stream.concat(Stream.of(issuer), others.stream()).toList();
+    }
+
+    private static StepInfo info(
+            StepId id, Duration timeout, Duration expectedDuration, String pollTarget, Edge... edges) {
+        return StepInfos.onCluster(
+                id,
+                COMPONENT,
+                new RetryPolicy(pollTarget, POLL_INTERVAL, expectedDuration, timeout, 3),
+                List.of(edges));
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.provision.certmanager.DnsTestResultStore.TestResult;
+import dev.hearth.provision.cluster.ExistingClusterReader;
+import dev.hearth.provision.context.StepPorts;
+import java.util.Optional;
+
+/**
+ * Reads evidence from an existing cluster that the DNS credential works, for a computer that has not tested it; another
+ * computer may have built the cluster. A Ready staging certificate confirms one solver configuration, which is then not
+ * tested again.
+ */
+record ClusterDnsEvidence(ClusterSpec spec, StepPorts ports) {
+    /**
+     * Returns a test result if the cluster provides the evidence.
+     *
+     * @param credential empty in a dry run without a credential, in which case everything else must match
+     */
+    Optional<TestResult> find(StepContext context, String domain, DnsProvider provider, Optional<Secret> credential)
+            throws InterruptedException {
+        return new ExistingClusterReader(spec, ports).query(context, objects -> {
+            Optional<LiveObject> certificate =
+                    objects.get(CertManagerManifests.STAGING).filter(found -> confirms(found, domain, provider));
+            Optional<LiveObject> controller = objects.get(CertManagerManifests.CONTROLLER);
+            boolean sameCredential = objects.get(AcmeIssuerManifests.CREDENTIAL)
+                    .filter(found -> SealDnsCredentialStep.containsCredential(found, provider, credential))
+                    .isPresent();
+            return sameCredential && certificate.isPresent()
+                    ? controller.map(found -> new TestResult(
+                            CertManagerManifests.STAGING + " Ready=True",
+                            CertManagerManifests.usesPublicResolvers(found)))
+                    : Optional.empty();
+        });
+    }
+
+    private static boolean confirms(LiveObject certificate, String domain, DnsProvider provider) {
+        return certificate.stringMap("spec").getOrDefault("dnsNames", "").equals("[*." + domain + "]")
+                && AcmeIssuerManifests.solverIdentity(provider)
+                        .equals(certificate
+                                .stringMap("metadata", "annotations")
+                                .get(CertManagerManifests.SOLVER_ANNOTATION))
+                && certificate
+                        .condition("Ready")
+                        .filter(ready -> ready.isTrue() && ready.observedGeneration() >= certificate.generation())
+                        .isPresent();
+    }
+}

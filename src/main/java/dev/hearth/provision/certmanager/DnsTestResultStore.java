@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * Stores the last successful DNS credential test in a file. The credential is recorded as 64 bits of a salted SHA-256,
+ * which is enough to detect a change but useless for recovering a random secret.
+ */
+final class DnsTestResultStore {
+    private static final SecureRandom RANDOM = new SecureRandom();
+    private final Path file;
+    private final String account;
+
+    /**
+     * Creates the store.
+     *
+     * @param account the domain and provider settings, without the secret
+     */
+    DnsTestResultStore(Path file, String account) {
+        this.file = file;
+        this.account = account;
+    }
+
+    record TestResult(String evidence, boolean usePublicResolvers) {}
+
+    /**
+     * Returns the stored result if it matches.
+     *
+     * @param credential empty in a dry run without a credential, in which case everything else must match
+     */
+    Optional<TestResult> find(Optional<Secret> credential) {
+        Properties stored = new Properties();
+        try (Reader reader = Files.newBufferedReader(file)) {
+            stored.load(reader);
+        } catch (IOException | IllegalArgumentException e) {
+            // An unreadable file only causes the test to run again.
+            return Optional.empty();
+        }
+        boolean matches = account.equals(stored.getProperty("account"))
+                && stored.containsKey("asks-world")
+                && credential
+                        .map(secret -> fingerprint(stored.getProperty("salt", ""), secret)
+                                .equals(stored.getProperty("credential")))
+                        .orElse(true);
+        return matches
+                ? Optional.of(new TestResult(
+                        stored.getProperty("evidence", ""), Boolean.parseBoolean(stored.getProperty("asks-world"))))
+                : Optional.empty();
+    }
+
+    void write(Secret credential, TestResult result) throws ProblemException {
+        byte[] random = new byte[16];
+        RANDOM.nextBytes(random);
+        String salt = HexFormat.of().formatHex(random);
+        Properties properties = new Properties();
+        properties.putAll(Map.of(
+                "account",
+                account,
+                "salt",
+                salt,
+                "credential",
+                fingerprint(salt, credential),
+                "evidence",
+                result.evidence(),
+                "asks-world",
+                Boolean.toString(result.usePublicResolvers())));
+        StringWriter text = new StringWriter();
+        try {
+            properties.store(text, null);
+            Path tempFile = file.resolveSibling(file.getFileName() + ".part");
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            Files.writeString(tempFile, text.toString());
+            Files.move(tempFile, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .withDetail(e.getClass().getSimpleName()),
+                    e);
+        }
+    }
+
+    private static String fingerprint(String salt, Secret secret) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            digest.update(HexFormat.of().parseHex(salt));
+            return HexFormat.of().formatHex(digest.digest(secret.reveal()), 0, 8);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
+    }
+}

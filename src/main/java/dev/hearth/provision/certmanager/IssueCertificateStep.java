@@ -1,0 +1,232 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.manifest.GitManaged;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Creates an issuer and a certificate from it.
+ *
+ * <p>A valid certificate is kept regardless of who requested it, because ACME servers enforce rate limits. A failed
+ * issuance is restarted, because cert-manager itself backs off for an hour or more after a failure. The same applies to
+ * a renewal: the certificate stays Ready until it expires, and its Secret is served while the next one is requested.
+ */
+final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
+    private final ApplyManifestsStep objects;
+    private final DesiredCertificate desired;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    IssueCertificateStep(StepInfo info, DesiredCertificate desired, ClusterSpec spec, StepPorts ports) {
+        this.objects = new ApplyManifestsStep(
+                info,
+                context -> desired.manifests(),
+                (api, context) -> findUnmetCondition(desired, api.objects(), context.wasApplied(), context.now()),
+                spec,
+                ports);
+        this.desired = desired;
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return objects.info();
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return desired.manifests().stream()
+                .map(manifest -> new PlannedChange(
+                        PlannedChange.Verb.CREATE, manifest.ref().toString(), "cluster"))
+                .toList();
+    }
+
+    @Override
+    public List<KubernetesManifest> manifests(StepContext context) {
+        return desired.manifests();
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        ProbeResult found = objects.probe(context);
+        if (!(found instanceof ProbeResult.Satisfied)) {
+            return found;
+        }
+        KubernetesObjects live = api(context).objects();
+        Optional<LiveObject> certificate = live.get(desired.certificate());
+        if (certificate.isEmpty()) {
+            return found;
+        }
+        String evidence = desired.evidence(certificate.get());
+        // If the user removed the certificate from Git only, this step cannot restart its issuance.
+        if (CertificateRenewal.findExpiryIfOverdue(certificate.get(), context.now())
+                        .isEmpty()
+                || objects.findRemovedByUser(context).contains(desired.certificate())) {
+            return ProbeResult.satisfied(evidence);
+        }
+        CertificateIssuance issuance = CertificateIssuance.of(certificate.get(), live);
+        Optional<Problem> cause = issuance.findFailure()
+                .flatMap(message -> desired.errorClassifier().flatMap(classifier -> classifier.classify(message)));
+        return new ProbeResult.Drifted(
+                evidence + ", not renewed: "
+                        + cause.map(problem -> problem.code().id() + ", ").orElse("")
+                        + issuance.findFailure().orElseGet(issuance::summary),
+                List.of(new PlannedChange(
+                        PlannedChange.Verb.CREATE, desired.certificate().toString(), "cluster")));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) throws ProblemException, InterruptedException {
+        objects.writeScript(script);
+        ObjectRef certificate = desired.certificate();
+        script.call(
+                "ready",
+                script.timeout().toSeconds(),
+                certificate.namespace(),
+                "certificates.cert-manager.io/" + certificate.name());
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesObjects live = api(context).objects();
+        // Objects that the user removed from Git only would not be recreated.
+        Set<ObjectRef> removedByUser = objects.findRemovedByUser(context);
+        Optional<String> issuerError = live.get(desired.issuer())
+                .flatMap(found -> found.condition("Ready"))
+                .filter(ready -> ready.reason().startsWith("Err"))
+                .map(LiveObject.Condition::message);
+        Optional<LiveObject> certificate =
+                live.get(desired.certificate()).filter(found -> !removedByUser.contains(desired.certificate()));
+        boolean solverChanged = certificate.filter(desired::usesDifferentSolver).isPresent();
+        if (solverChanged) {
+            live.delete(desired.secret());
+        }
+        Optional<CertificateIssuance> issuance = certificate.isPresent()
+                ? Optional.of(CertificateIssuance.of(certificate.get(), live))
+                : Optional.empty();
+        boolean failed = issuance.flatMap(CertificateIssuance::findFailure).isPresent()
+                && findUnmetCondition(desired, live, false, context.now()).isPresent();
+        boolean renewalOverdue = certificate
+                        .flatMap(found -> CertificateRenewal.findExpiryIfOverdue(found, context.now()))
+                        .isPresent()
+                && issuance.filter(pending -> pending.isInProgress(context.now()))
+                        .isEmpty();
+        Optional<String> accountError = issuerError
+                .or(() -> failed || renewalOverdue
+                        ? issuance.flatMap(CertificateIssuance::findFailure)
+                        : Optional.empty())
+                .filter(this::isAccountError);
+        if ((issuerError.isPresent() || accountError.isPresent()) && !removedByUser.contains(desired.issuer())) {
+            context.log("begin anew with " + desired.issuer());
+            live.delete(desired.issuer());
+            if (accountError.filter(AcmeErrorClassifier::isDeadAccount).isPresent()) {
+                // cert-manager registers with any key that it finds.
+                context.log("delete " + AcmeIssuerManifests.accountKeySecret(desired.issuer()));
+                live.delete(AcmeIssuerManifests.accountKeySecret(desired.issuer()));
+            }
+        }
+        // Deleting only the request is not enough: cert-manager computes its backoff from the failure time in the
+        // certificate's status.
+        if (solverChanged || failed || renewalOverdue) {
+            context.log("begin anew with " + desired.certificate());
+            live.delete(desired.certificate());
+        }
+        TerminatingChallenges.retryCleanup(desired, live, context);
+        objects.apply(context);
+        AbandonedChallenges.deleteAll(desired, live, context);
+    }
+
+    private boolean isAccountError(String message) {
+        return desired.errorClassifier()
+                .flatMap(classifier -> classifier.classify(message))
+                .filter(problem -> problem.code() == ProblemCode.ACME_ACCOUNT)
+                .isPresent();
+    }
+
+    private KubernetesApi api(StepContext context) throws ProblemException {
+        return ports.openApiAtVip(spec, context);
+    }
+
+    /**
+     * Returns the first unmet condition, in cert-manager's terms.
+     *
+     * @param strict whether a failure happened in this run and is therefore a problem; applying clears an earlier one
+     */
+    private static Optional<String> findUnmetCondition(
+            DesiredCertificate desired, KubernetesObjects objects, boolean strict, Instant now)
+            throws ProblemException, InterruptedException {
+        Optional<LiveObject> issuer = objects.get(desired.issuer());
+        Optional<LiveObject.Condition> registered = issuer.flatMap(found -> found.condition("Ready"));
+        if (issuer.isEmpty() || !isCurrent(issuer.get(), registered)) {
+            if (strict
+                    && registered.isPresent()
+                    && registered.get().observedGeneration() >= issuer.get().generation()) {
+                throwIfPresent(desired.errorClassifier()
+                        .flatMap(classifier ->
+                                classifier.classify(registered.get().message())));
+            }
+            return Optional.of(desired.issuer() + " "
+                    + registered.map(LiveObject.Condition::toString).orElse("Ready=Unknown"));
+        }
+        Optional<LiveObject> certificate = objects.get(desired.certificate());
+        if (certificate.isEmpty()) {
+            return Optional.of(desired.certificate() + " absent");
+        }
+        if (isCurrent(certificate.get(), certificate.get().condition("Ready"))
+                && (!strict
+                        || CertificateRenewal.findExpiryIfOverdue(certificate.get(), now)
+                                .isEmpty())) {
+            boolean issued = objects.get(desired.secret())
+                    .filter(desired::isIssuedByThisIssuer)
+                    .isPresent();
+            return issued ? Optional.empty() : Optional.of(desired.secret() + " of another issuer");
+        }
+        CertificateIssuance issuance = CertificateIssuance.of(certificate.get(), objects);
+        Optional<String> failure = issuance.findFailure();
+        if (strict && failure.isPresent()) {
+            throwIfPresent(desired.errorClassifier()
+                    .flatMap(classifier -> issuance.isInBackoff()
+                            ? Optional.of(classifier.classifyFinal(
+                                    desired.certificate().toString(), failure.get()))
+                            : classifier.classify(failure.get())));
+        }
+        return Optional.of(issuance.summary());
+    }
+
+    private static void throwIfPresent(Optional<Problem> problem) throws ProblemException {
+        if (problem.isPresent()) {
+            throw problem.get().asException();
+        }
+    }
+
+    /** Returns whether the condition is true for the object's current generation. */
+    private static boolean isCurrent(LiveObject object, Optional<LiveObject.Condition> condition) {
+        return condition
+                .filter(LiveObject.Condition::isTrue)
+                .filter(found -> found.observedGeneration() >= object.generation())
+                .isPresent();
+    }
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.PrunePlan;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Removes what the previous certificate source needed after the plan has switched to another: issuers, their supporting
+ * objects and the DNS credential. Anything that one of the user's certificates still uses is kept. So are ACME accounts
+ * and the CA key, which cannot be recovered.
+ */
+final class RemoveUnusedIssuersStep implements Step {
+    private final StepInfo info;
+    private final List<ObjectRef> obsolete;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    /**
+     * Creates the step.
+     *
+     * @param obsolete the obsolete objects, in deletion order
+     */
+    RemoveUnusedIssuersStep(StepInfo info, List<ObjectRef> obsolete, ClusterSpec spec, StepPorts ports) {
+        this.info = info;
+        this.obsolete = List.copyOf(obsolete);
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesObjects objects = objects(context);
+        List<ObjectRef> inUse = findInUse(objects);
+        PrunePlan prunePlan = prunePlan(objects, inUse);
+        if (!prunePlan.changes().isEmpty()) {
+            return new ProbeResult.Needed(prunePlan.rows().size() + " left behind", prunePlan.changes());
+        }
+        return ProbeResult.satisfied("0 left behind"
+                + describe(
+                        ", still asked for: ",
+                        inUse.stream().map(ObjectRef::toString).toList())
+                + describe(", as in Git: ", prunePlan.userModified()));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesObjects objects = objects(context);
+        prunePlan(objects, findInUse(objects)).execute(objects, ports.gitOps(), context);
+    }
+
+    private KubernetesObjects objects(StepContext context) throws ProblemException {
+        return ports.openApiAtVip(spec, context).objects();
+    }
+
+    private PrunePlan prunePlan(KubernetesObjects objects, List<ObjectRef> inUse)
+            throws ProblemException, InterruptedException {
+        return PrunePlan.of(
+                obsolete.stream().filter(ref -> !inUse.contains(ref)).toList(), objects, ports.gitOps());
+    }
+
+    /**
+     * Returns the obsolete objects that remaining ones still need: an issuer used by a certificate, or the credential
+     * used by an issuer.
+     */
+    private List<ObjectRef> findInUse(KubernetesObjects objects) throws ProblemException, InterruptedException {
+        List<LiveObject> certificates = objects.list(CertManagerManifests.API, "Certificate", "", "").stream()
+                .filter(each -> !obsolete.contains(each.ref()))
+                .toList();
+        List<ObjectRef> inUse = new ArrayList<>();
+        for (ObjectRef issuer : obsolete.stream()
+                .filter(ref -> ref.kind().equals("ClusterIssuer"))
+                .toList()) {
+            if (certificates.stream().anyMatch(each -> usesIssuer(each, issuer))
+                    && objects.get(issuer).isPresent()) {
+                inUse.add(issuer);
+            }
+        }
+        boolean credentialInUse = objects.list(CertManagerManifests.API, "ClusterIssuer", "", "").stream()
+                .filter(issuer -> !obsolete.contains(issuer.ref()) || inUse.contains(issuer.ref()))
+                .anyMatch(issuer -> issuer.items("spec", "acme", "solvers")
+                        .toString()
+                        .contains("name=" + AcmeIssuerManifests.CREDENTIAL.name()));
+        obsolete.stream()
+                .filter(ref -> credentialInUse && ref.name().equals(AcmeIssuerManifests.CREDENTIAL.name()))
+                .forEach(inUse::add);
+        return inUse;
+    }
+
+    private static boolean usesIssuer(LiveObject certificate, ObjectRef issuer) {
+        return certificate
+                        .text("spec", "issuerRef", "name")
+                        .filter(issuer.name()::equals)
+                        .isPresent()
+                && certificate
+                        .text("spec", "issuerRef", "kind")
+                        .filter(issuer.kind()::equals)
+                        .isPresent();
+    }
+
+    private static String describe(String prefix, List<String> names) {
+        return names.isEmpty() ? "" : prefix + names.stream().collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.DnsCredentialTester.Request;
+import dev.hearth.port.DnsCredentialTester.Result;
+import dev.hearth.port.DnsCredentialTester.ServerPropagation;
+import dev.hearth.port.SecretStore;
+import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.PlatformOutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Verifies that the DNS credential can do what a DNS-01 challenge needs, before a cluster exists.
+ *
+ * <p>The result is stored locally, because the test record is deleted afterwards and a second run could not tell
+ * otherwise. A computer without a stored result asks the cluster, if there is one.
+ */
+final class TestDnsCredentialStep implements Step {
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private final String domain;
+    private final CertificateSource.Acme acme;
+    private final DnsCredentialTester dnsTests;
+    private final SecretStore secrets;
+    private final DnsTestResultStore results;
+    private final ClusterDnsEvidence clusterEvidence;
+
+    TestDnsCredentialStep(
+            String domain, CertificateSource.Acme acme, ClusterSpec spec, StepPorts ports, ExternalServices services) {
+        this.domain = domain;
+        this.acme = acme;
+        this.dnsTests = services.dnsTests();
+        this.secrets = services.recoveryStorage().secrets();
+        this.results = new DnsTestResultStore(
+                services.recoveryStorage().folder().resolve("dns-rehearsal.properties"),
+                domain + " " + acme.provider());
+        this.clusterEvidence = new ClusterDnsEvidence(spec, ports);
+    }
+
+    @Override
+    public StepInfo info() {
+        RetryPolicy retryPolicy = new RetryPolicy(
+                "TXT " + recordName(), POLL_INTERVAL, Duration.ofSeconds(10), Duration.ofSeconds(10), 3);
+        return StepInfos.onCluster(
+                PlatformStepIds.DNS_TEST,
+                "cert-manager",
+                retryPolicy,
+                clusterEvidence.spec().servers().stream()
+                        .map(node -> Edge.ordering(StepIds.facts(node), "proved"))
+                        .toList());
+    }
+
+    @Override
+    public boolean isLocalPreparation() {
+        return true;
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(change());
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws InterruptedException {
+        Optional<Secret> credential = secrets.find(SecretRef.dnsCredential());
+        Optional<DnsTestResultStore.TestResult> result = results.find(credential);
+        if (result.isEmpty()) {
+            result = clusterEvidence.find(
+                    context, domain, acme.provider(), secrets.findEntered(SecretRef.dnsCredential()));
+        }
+        if (result.isPresent()) {
+            return new ProbeResult.Satisfied(
+                    StepOutputs.of(
+                            PlatformOutputKeys.USE_PUBLIC_RESOLVERS,
+                            result.get().usePublicResolvers()),
+                    result.get().evidence());
+        }
+        return credential.isEmpty()
+                ? new ProbeResult.Impossible(missingCredential())
+                : ProbeResult.needed("TXT " + recordName(), change());
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        Secret credential = secrets.find(SecretRef.dnsCredential())
+                .orElseThrow(() -> missingCredential().asException());
+        Result outcome = dnsTests.test(
+                new Request(
+                        acme.provider(),
+                        credential,
+                        domain,
+                        acme.servers().caaIdentifier().orElse(null),
+                        TIMEOUT,
+                        POLL_INTERVAL),
+                (observations, elapsed) -> context.reportProgress(
+                        (double) observations.stream()
+                                        .filter(ServerPropagation::isVisible)
+                                        .count()
+                                / observations.size(),
+                        observations.toString()));
+        context.log(outcome.evidence());
+        Problem splitHorizon = outcome.splitHorizon();
+        if (splitHorizon != null) {
+            context.log(splitHorizon.code().id() + " " + splitHorizon.args());
+        }
+        results.write(
+                credential, new DnsTestResultStore.TestResult(outcome.evidence(), outcome.needsPublicResolvers()));
+    }
+
+    private PlannedChange change() {
+        return new PlannedChange(PlannedChange.Verb.CREATE, "TXT " + recordName(), "desktop");
+    }
+
+    private String recordName() {
+        return DnsCredentialTester.LABEL + "." + domain;
+    }
+
+    private Problem missingCredential() {
+        return Problem.blocking(
+                ProblemCode.DNS_CREDENTIAL_MISSING,
+                Map.of("provider", acme.provider().id()));
+    }
+}

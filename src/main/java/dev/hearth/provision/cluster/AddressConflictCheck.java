@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.cluster;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.support.ShellQuoting;
+import java.util.Optional;
+
+/**
+ * Checks whether an IP address that the cluster is about to announce is already in use. An IP conflict looks like
+ * random failures.
+ *
+ * <p>An address that the user has accepted is not checked: its device will be gone, or a router responds for unused
+ * addresses (proxy ARP, RFC 1027).
+ */
+public final class AddressConflictCheck {
+    private AddressConflictCheck() {}
+
+    /** Returns the MAC address that responds to ARP, as seen from the given node. */
+    public static Optional<String> findMac(Ipv4 address, ClusterSpec spec, NodeSpec from, StepPorts ports)
+            throws ProblemException, InterruptedException {
+        return spec.decisions().isKnownDevice(address)
+                ? Optional.empty()
+                : ports.shell(from).resolveMac(address);
+    }
+
+    /**
+     * Does the same for an existing cluster, but ignores its own nodes, on which the previous announcer may still be
+     * running.
+     */
+    public static Optional<String> findNonClusterMac(
+            Ipv4 address, ClusterSpec spec, StepPorts ports, StepContext context)
+            throws ProblemException, InterruptedException {
+        return findMac(
+                        address,
+                        spec,
+                        context.require(OutputKeys.EXISTING_CLUSTER).leadServer(),
+                        ports)
+                .filter(mac -> spec.nodes().stream()
+                        .flatMap(node -> context.find(OutputKeys.facts(node.name())).stream())
+                        .noneMatch(found -> found.macs().contains(mac)));
+    }
+
+    /**
+     * Adds the check to an exported script, which exits on a conflict.
+     *
+     * @param announcedCheck a command that succeeds if the cluster already has the address
+     */
+    public static void writeScriptCheck(ScriptSection script, String announcedCheck, Ipv4 address, ClusterSpec spec) {
+        if (!spec.decisions().isKnownDevice(address)) {
+            script.comment("before it is announced for the first time nobody may answer for " + address);
+            script.line(announcedCheck + " || "
+                    + ShellQuoting.quoteIfNeeded("unused", spec.firstServer().name(), address));
+        }
+    }
+}

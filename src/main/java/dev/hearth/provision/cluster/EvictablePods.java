@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.cluster;
+
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.KubernetesObjects;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The pods that a drain must evict from a node. As with kubectl drain, DaemonSet pods, finished pods and static pods
+ * are excluded.
+ */
+public record EvictablePods(List<LiveObject> pods) {
+    private static final Set<String> FINISHED_PHASES = Set.of("Succeeded", "Failed");
+    private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
+
+    public static EvictablePods of(String node, KubernetesObjects objects)
+            throws ProblemException, InterruptedException {
+        return new EvictablePods(objects.list("v1", "Pod", "", "").stream()
+                .filter(pod -> pod.text("spec", "nodeName").filter(node::equals).isPresent())
+                .filter(pod -> pod.items("metadata", "ownerReferences").stream()
+                        .noneMatch(owner ->
+                                owner.text("kind").filter("DaemonSet"::equals).isPresent()))
+                .filter(pod -> !pod.stringMap("metadata", "annotations").containsKey(MIRROR_ANNOTATION))
+                .filter(pod -> !isFinished(pod))
+                .toList());
+    }
+
+    static boolean isFinished(LiveObject pod) {
+        return FINISHED_PHASES.contains(pod.text("status", "phase").orElse(""));
+    }
+
+    /** Returns the pods that are not terminating yet. */
+    public List<ObjectRef> notTerminating() {
+        return pods.stream()
+                .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
+                .map(LiveObject::ref)
+                .toList();
+    }
+
+    /** Describes what an eviction loses: files in emptyDir volumes, and pods that no controller recreates. */
+    public List<String> permanentLosses() {
+        return pods.stream()
+                .filter(pod -> hasNoController(pod) || usesEmptyDir(pod))
+                .map(pod -> pod.ref()
+                        + (hasNoController(pod) ? ", no controller" : "")
+                        + (usesEmptyDir(pod) ? ", emptyDir" : ""))
+                .toList();
+    }
+
+    private static boolean hasNoController(LiveObject pod) {
+        return pod.items("metadata", "ownerReferences").isEmpty();
+    }
+
+    private static boolean usesEmptyDir(LiveObject pod) {
+        return pod.items("spec", "volumes").stream()
+                .anyMatch(volume -> volume.content().containsKey("emptyDir"));
+    }
+
+    @Override
+    public String toString() {
+        return pods.stream()
+                        .limit(5)
+                        .map(pod -> pod.ref().namespace() + "/" + pod.ref().name())
+                        .collect(Collectors.joining(", "))
+                + (pods.size() > 5 ? " and " + (pods.size() - 5) + " more" : "");
+    }
+}

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.failover;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.provision.cluster.AccessClusterStep;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.ControlPlaneSteps;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Creates the plan of a VIP failover test: check that the cluster is healthy, move the VIP, and verify that the cluster
+ * is healthy again.
+ */
+public final class FailoverPlanFactory {
+    static final StepId FAILOVER = StepId.of("cluster/failover");
+
+    private FailoverPlanFactory() {}
+
+    /**
+     * Returns the plan.
+     *
+     * @param spec a cluster with at least two servers
+     */
+    public static Plan plan(ClusterSpec spec, StepPorts ports) {
+        List<Step> steps = new ArrayList<>();
+        spec.servers().forEach(node -> steps.addAll(ControlPlaneSteps.gatherFacts(spec, node, ports)));
+        steps.add(new AccessClusterStep(spec, ports));
+        steps.add(new TestFailoverStep(spec, ports));
+        steps.add(ControlPlaneSteps.verify(spec, List.of(Edge.hard(FAILOVER, "restored")), ports));
+        return Plan.of(steps, true);
+    }
+}

@@ -1,0 +1,217 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.failover;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.RolloutStatus;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.ClusterMembers;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.EtcdTiming;
+import dev.hearth.provision.kubevip.LiveKubeVip;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Deletes the kube-vip pod on the node that holds the VIP, so that another node takes it over, and measures from the
+ * workstation how long the API server is unreachable. k3s and all other pods keep running, and the DaemonSet creates a
+ * new pod. The test runs every time, regardless of earlier results.
+ */
+final class TestFailoverStep implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    /** Number of consecutive responses that count as recovered. */
+    private static final int REQUIRED_SUCCESSES = 10;
+
+    private static final int ATTEMPTS = 3;
+    /** A candidate polls the lease at intervals of at most 4.4 s, and then announces the VIP to the LAN. */
+    private static final Duration TAKEOVER_DELAY = Duration.ofSeconds(5);
+
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    TestFailoverStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                FailoverPlanFactory.FAILOVER,
+                "kube-vip",
+                new RetryPolicy(
+                        "https://" + spec.addresses().vip() + ":6443/ping",
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(20),
+                        Duration.ofMinutes(3),
+                        1),
+                List.of(Edge.hard(StepIds.ACCESS, "api")));
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(new PlannedChange(
+                PlannedChange.Verb.CHANGE,
+                "Lease " + KubeVipManifests.NAMESPACE + "/" + KubeVipManifests.LEASE,
+                "cluster"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Optional<LiveObject> daemonSet =
+                ApiFailover.call(spec, ports, context, api -> api.objects().get(LiveKubeVip.DAEMON_SET));
+        RolloutStatus pods = ApiFailover.call(
+                        spec,
+                        ports,
+                        context,
+                        api -> api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET))
+                .orElse(new RolloutStatus(0, 0, 0));
+        if (context.wasApplied() && pods.isComplete()) {
+            return daemonSet
+                    .flatMap(found -> FailoverResult.fromAnnotations(found.stringMap("metadata", "annotations")))
+                    .map(ProbeResult::satisfied)
+                    .orElseGet(() -> ProbeResult.needed("not measured"));
+        }
+        if (pods.desired() < 2) {
+            return new ProbeResult.Impossible(
+                    Problem.blocking(ProblemCode.DRILL_ONE_SERVER, Map.of("servers", String.valueOf(pods.desired()))));
+        }
+        return new ProbeResult.Needed(
+                "VIP on " + leaseHolder(context).orElse("?") + ", kube-vip " + pods,
+                context.wasApplied() ? List.of() : plannedChanges());
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        awaitHealthy(context);
+        String from = leaseHolder(context).orElse("");
+        OutageMeter outage = new OutageMeter(ports.network(), spec.addresses().vip(), context);
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            deleteKubeVipPod(from, context);
+            awaitRecovery(outage, context);
+            Optional<String> to = leaseHolder(context).filter(node -> !node.equals(from));
+            if (to.isPresent()) {
+                FailoverResult measured = new FailoverResult(
+                        from,
+                        to.get(),
+                        String.format(Locale.ROOT, "%.1f", outage.downtime().toMillis() / 1e3));
+                context.log(measured.toString());
+                ApiFailover.call(spec, ports, context, api -> {
+                    api.objects().annotate(LiveKubeVip.DAEMON_SET, measured.toAnnotations());
+                    return measured;
+                });
+                return;
+            }
+            context.log(from + " took the address back");
+        }
+        throw Problem.blocking(
+                        ProblemCode.DRILL_NOT_MOVED,
+                        Map.of("vip", spec.addresses().vip().toString(), "node", from))
+                .asException();
+    }
+
+    /**
+     * Waits until the cluster is healthy. With a pod or a server already missing, the test would cause a real outage.
+     */
+    private void awaitHealthy(StepContext context) throws ProblemException, InterruptedException {
+        String degradation = describeDegradation(context);
+        for (Duration deadline = context.elapsed().plus(TIMEOUT);
+                !degradation.isEmpty();
+                degradation = describeDegradation(context)) {
+            if (context.elapsed().compareTo(deadline) > 0) {
+                throw Problem.blocking(ProblemCode.DRILL_NOT_WHOLE, Map.of("found", degradation))
+                        .asException();
+            }
+            context.sleep(Duration.ofSeconds(1));
+        }
+    }
+
+    /**
+     * Describes what is unhealthy. Each server is contacted directly, because Kubernetes reports a node and its pods as
+     * Ready for almost a minute after a power loss.
+     */
+    private String describeDegradation(StepContext context) throws ProblemException, InterruptedException {
+        ClusterMembers members = ClusterMembers.of(spec, spec.firstServer(), ports, context);
+        Optional<RolloutStatus> pods = ApiFailover.call(
+                spec,
+                ports,
+                context,
+                api -> api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET));
+        boolean healthy = members.healthyVoters() == members.currentQuorum().servers()
+                && pods.filter(RolloutStatus::isComplete).isPresent()
+                && leaseHolder(context).isPresent();
+        return healthy
+                ? ""
+                : members.healthyVoters() + "/" + members.currentQuorum().servers() + " voters, "
+                        + KubeVipManifests.DAEMON_SET + " "
+                        + pods.map(RolloutStatus::toString).orElse("absent");
+    }
+
+    private void deleteKubeVipPod(String node, StepContext context) throws ProblemException, InterruptedException {
+        List<LiveObject> pods = ApiFailover.call(
+                spec,
+                ports,
+                context,
+                api -> api.objects()
+                        .list(
+                                "v1",
+                                "Pod",
+                                KubeVipManifests.NAMESPACE,
+                                "app.kubernetes.io/name=" + KubeVipManifests.DAEMON_SET));
+        for (LiveObject pod : pods) {
+            if (pod.text("spec", "nodeName").filter(node::equals).isPresent()) {
+                context.log("delete " + pod.ref());
+                ApiFailover.call(spec, ports, context, api -> {
+                    api.objects().delete(pod.ref());
+                    return pod;
+                });
+            }
+        }
+    }
+
+    /** Waits until the VIP responds steadily, and long enough for an unreleased lease to expire. */
+    private void awaitRecovery(OutageMeter outage, StepContext context) throws ProblemException, InterruptedException {
+        Duration start = context.elapsed();
+        Duration lease = Duration.ofSeconds(
+                        EtcdTiming.of(spec, context).kubeVip().leaseSeconds())
+                .plus(TAKEOVER_DELAY);
+        int successes = 0;
+        while (successes < REQUIRED_SUCCESSES || context.elapsed().minus(start).compareTo(lease) < 0) {
+            successes = outage.poll() ? successes + 1 : 0;
+            Duration elapsed = context.elapsed().minus(start);
+            context.reportProgress(
+                    (double) elapsed.toMillis() / TIMEOUT.toMillis(), successes == 0 ? "silent" : "answers");
+            if (elapsed.compareTo(TIMEOUT) > 0) {
+                throw Problem.blocking(
+                                ProblemCode.DRILL_VIP_SILENT,
+                                Map.of(
+                                        "vip",
+                                        spec.addresses().vip().toString(),
+                                        "seconds",
+                                        String.valueOf(TIMEOUT.toSeconds())))
+                        .asException();
+            }
+        }
+    }
+
+    private Optional<String> leaseHolder(StepContext context) throws ProblemException, InterruptedException {
+        return ApiFailover.call(
+                spec, ports, context, api -> api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE));
+    }
+}

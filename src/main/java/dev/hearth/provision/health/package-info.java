@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * One-shot health checks through a cluster's VIP, which change nothing and wait for nothing. Tested in the simulator
+ * with failing hosts.
+ */
+@NullMarked
+package dev.hearth.provision.health;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+
+/** Waits until the lead server is a Ready node and an etcd voter. */
+final class AwaitServerReadyStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    AwaitServerReadyStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                StepIds.READY,
+                "k3s",
+                RetryPolicy.pollUntil(Duration.ofMinutes(5), Duration.ofSeconds(10), "Ready, EtcdIsVoter"),
+                List.of(Edge.hard(StepIds.CREDENTIALS, "api")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeMembership membership = NodeMembership.of(
+                spec, context.require(OutputKeys.EXISTING_CLUSTER).leadServer(), ports, context);
+        String evidence = membership.node().name() + " " + membership;
+        return membership.isComplete() ? ProbeResult.satisfied(evidence) : ProbeResult.needed(evidence);
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        NodeMembership.scriptAwait(script, spec.firstServer());
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // Nothing to apply: k3s makes the node Ready.
+    }
+}

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Checks that the API server is reachable at an adopted server's own IP address, in a cluster without a VIP. Nothing
+ * announces or moves that address.
+ */
+final class CheckNodeApiStep implements Step {
+    /** Two attempts, because a busy host may miss one. */
+    private static final List<Duration> TIMEOUTS = List.of(Duration.ofSeconds(2), Duration.ofSeconds(4));
+
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final StepPorts ports;
+
+    /**
+     * Creates the step.
+     *
+     * @param node the server that has the API address
+     */
+    CheckNodeApiStep(ClusterSpec spec, NodeSpec node, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                StepIds.api(spec),
+                "k3s",
+                RetryPolicy.immediate("https://" + node.address() + ":6443/ping"),
+                List.of(Edge.hard(StepIds.CREDENTIALS, "api")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Ipv4 address = node.address();
+        for (Duration timeout : TIMEOUTS) {
+            if (ports.network()
+                    .pingApi(address, timeout)
+                    .filter(LocalNetwork.ApiPingResult::pong)
+                    .isPresent()) {
+                return new ProbeResult.Satisfied(
+                        StepOutputs.of(OutputKeys.VIP, address), address + " pong, " + node.name());
+            }
+        }
+        return new ProbeResult.Impossible(Problem.blocking(
+                ProblemCode.API_NODE_SILENT, Map.of("node", node.name(), "address", address.toString())));
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // Hearth did not set up this server, so it is only probed.
+    }
+}

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+
+/** Opens the SSH connection that all later steps on the node share. The host key was pinned before the run. */
+final class ConnectSshStep implements Step, ScriptExportable {
+    private final NodeSpec node;
+    private final StepPorts ports;
+
+    ConnectSshStep(NodeSpec node, StepPorts ports) {
+        this.node = node;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onNodeWithoutLock(
+                StepIds.connect(node),
+                "nodes",
+                node,
+                RetryPolicy.pollUntil(
+                        Duration.ofSeconds(30),
+                        Duration.ofSeconds(1),
+                        "ssh " + node.access().destination()));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        ports.hosts().connect(node.access());
+        return ProbeResult.satisfied("ssh " + node.access().destination());
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        script.call("enter", node.name());
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The probe opens the connection.
+    }
+}

@@ -1,0 +1,216 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.platform.ReplicaIncrease;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.node.RestoreMarker;
+import dev.hearth.provision.cluster.AddressConflictCheck;
+import dev.hearth.provision.cluster.ClusterIdentityCheck;
+import dev.hearth.provision.cluster.FinishedRestore;
+import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.AdoptedClusterRules;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import dev.hearth.support.ShellQuoting;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Detects which servers already have the cluster.
+ *
+ * <p>A new cluster is created only if every planned server reports that it has none: an unreachable server may have it,
+ * and initialising twice creates two clusters. Applying removes the markers of a finished restore, and makes servers
+ * with a changed IP address move their etcd data aside so that they rejoin.
+ */
+final class DetectClusterStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    DetectClusterStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                StepIds.DETECT_CLUSTER,
+                "k3s",
+                RetryPolicy.pollUntil(Duration.ofSeconds(60), Duration.ofSeconds(1), K3sPaths.DATA),
+                spec.servers().stream()
+                        .map(node -> Edge.ordering(StepIds.facts(node), "facts"))
+                        .toList());
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        List<NodeSpec> staleMarkers = FinishedRestore.serversWithStaleMarker(spec, context);
+        if (!staleMarkers.isEmpty() && !context.wasApplied()) {
+            return FinishedRestore.staleMarkerDrift(staleMarkers);
+        }
+        Optional<Problem> unfinished = !staleMarkers.isEmpty()
+                ? Optional.empty()
+                : spec.servers().stream()
+                        .map(node -> existingK3s(context, node)
+                                .flatMap(NodeFacts.ExistingK3s::restore)
+                                .map(marker -> unfinishedRestore(node, marker)))
+                        .flatMap(Optional::stream)
+                        .findFirst();
+        if (unfinished.isPresent()) {
+            return new ProbeResult.Impossible(unfinished.get());
+        }
+        List<NodeSpec> all = serversWithCluster(context);
+        if (all.isEmpty()) {
+            return probeNewCluster(context);
+        }
+        ReaddressedServers readdressed = ReaddressedServers.of(spec, ports, context);
+        List<NodeSpec> members = withUnchangedAddress(all, context);
+        Optional<Problem> blocker = readdressed.findRejoinBlocker(
+                all.size()
+                        + (int) spec.servers().stream()
+                                .filter(node -> existingK3s(context, node).isEmpty())
+                                .count(),
+                members,
+                context);
+        if (blocker.isPresent()) {
+            return new ProbeResult.Impossible(blocker.get());
+        }
+        NodeSpec leadServer = members.stream()
+                .filter(node -> existingK3s(context, node)
+                        .filter(NodeFacts.ExistingK3s::active)
+                        .isPresent())
+                .findFirst()
+                .orElse(members.getFirst());
+        Optional<Problem> identityProblem = ClusterIdentityCheck.checkServers(spec, all, context);
+        if (identityProblem.isPresent()) {
+            return new ProbeResult.Impossible(identityProblem.get());
+        }
+        Optional<Problem> undeclaredAdoption = AdoptedClusterRules.findUndeclaredAdoption(spec, members, ports);
+        if (undeclaredAdoption.isPresent()) {
+            return new ProbeResult.Impossible(undeclaredAdoption.get());
+        }
+        if (!readdressed.servers().isEmpty()) {
+            return readdressed.toDrift(context);
+        }
+        StepOutputs outputs =
+                readdressed.updatedFacts().with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(leadServer, true));
+        if (!members.contains(spec.firstServer())) {
+            Optional<StepOutputs> tokens = K3sTokens.readAll(ports.shell(leadServer));
+            if (tokens.isEmpty()) {
+                return ProbeResult.needed(leadServer.name() + " " + K3sPaths.TOKEN + " absent");
+            }
+            outputs = outputs.merge(tokens.get());
+        }
+        return new ProbeResult.Satisfied(
+                outputs, members.stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
+    }
+
+    private List<NodeSpec> serversWithCluster(StepContext context) {
+        return spec.servers().stream()
+                .filter(node -> existingK3s(context, node)
+                        .filter(k3s -> hasCluster(node, k3s))
+                        .isPresent())
+                .toList();
+    }
+
+    /** Returns the members whose IP address is still the one that etcd knows. */
+    private static List<NodeSpec> withUnchangedAddress(List<NodeSpec> members, StepContext context) {
+        return members.stream()
+                .filter(node -> context.require(OutputKeys.facts(node.name()))
+                        .previousEtcdAddress(node)
+                        .isEmpty())
+                .toList();
+    }
+
+    /**
+     * Returns whether a server has the cluster. An adopted server may use an external database, so a running k3s is
+     * enough there.
+     */
+    private static boolean hasCluster(NodeSpec node, NodeFacts.ExistingK3s k3s) {
+        return k3s.hasServerData() || (node.adopted() && k3s.active());
+    }
+
+    /**
+     * Servers with old data next to one with restored data would form two clusters, so nothing is started until the
+     * restore has finished.
+     */
+    private static Problem unfinishedRestore(NodeSpec node, RestoreMarker marker) {
+        return Problem.blocking(ProblemCode.RESTORE_UNFINISHED, Map.of("node", node.name(), "name", marker.snapshot()));
+    }
+
+    /** Handles the case that no server is known to have the cluster. */
+    private ProbeResult probeNewCluster(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec first = spec.firstServer();
+        if (existingK3s(context, first).isEmpty()) {
+            return new ProbeResult.Impossible(
+                    Problem.blocking(ProblemCode.CLUSTER_NOT_FOUND, Map.of("node", first.name())));
+        }
+        if (spec.platform() != null
+                && spec.platform().highAvailability()
+                && spec.nodes().size() < ReplicaIncrease.MIN_NODES) {
+            return new ProbeResult.Impossible(Problem.blocking(
+                    ProblemCode.HIGH_AVAILABILITY_NODES,
+                    Map.of("nodes", String.valueOf(spec.nodes().size()))));
+        }
+        spec.servers().forEach(node -> context.requireSucceeded(StepIds.facts(node)));
+        String vip = spec.addresses().vip().toString();
+        Optional<String> mac = AddressConflictCheck.findMac(spec.addresses().vip(), spec, first, ports);
+        return mac.isPresent()
+                ? new ProbeResult.Impossible(
+                        Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", vip, "mac", mac.get())))
+                : new ProbeResult.Satisfied(
+                        StepOutputs.of(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(first, false))
+                                .with(OutputKeys.AGENT_TOKEN, K3sTokens.generateAgentPassword()),
+                        "none, " + vip + " free");
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        String first = spec.firstServer().name();
+        script.line("begins_only "
+                + ShellQuoting.quoteIfNeeded(
+                        spec.servers().stream().map(NodeSpec::name).toArray()));
+        AddressConflictCheck.writeScriptCheck(
+                script,
+                "begun " + ShellQuoting.quoteIfNeeded(first),
+                spec.addresses().vip(),
+                spec);
+        script.comment("what agents join with; no server joins with it");
+        script.line("agent_token=$(agent_password " + ShellQuoting.quoteIfNeeded(first) + ")");
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        // A missing token needs no action, because k3s writes it.
+        FinishedRestore.removeMarkers(FinishedRestore.serversWithStaleMarker(spec, context), ports);
+        List<NodeSpec> unchanged = withUnchangedAddress(serversWithCluster(context), context);
+        if (!unchanged.isEmpty()) {
+            ReaddressedServers.of(spec, ports, context).archiveEtcdData(spec, unchanged.getFirst(), ports, context);
+        }
+    }
+
+    private static Optional<NodeFacts.ExistingK3s> existingK3s(StepContext context, NodeSpec node) {
+        return context.find(OutputKeys.facts(node.name())).map(NodeFacts::k3s);
+    }
+}

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.port.ArtifactRepository;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import dev.hearth.provision.step.TransferReports;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Downloads the official k3s install script to the workstation. */
+final class DownloadInstallerStep implements Step, ScriptExportable {
+    /** The file name that an exported script uses for the download. */
+    static final String SCRIPT_FILE_NAME = "install-k3s.sh";
+
+    private final ReleaseFile installer;
+    private final StepPorts ports;
+
+    DownloadInstallerStep(ReleaseFile installer, StepPorts ports) {
+        this.installer = installer;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                StepIds.DOWNLOAD_INSTALLER,
+                "downloads",
+                RetryPolicy.pollUntil(Duration.ofMinutes(2), Duration.ofSeconds(1), installer.url()),
+                List.of());
+    }
+
+    @Override
+    public boolean isLocalPreparation() {
+        return true;
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException {
+        Optional<ArtifactRepository.CachedFile> cached = ports.artifacts().findCached(installer);
+        return cached.<ProbeResult>map(file -> new ProbeResult.Satisfied(
+                        StepOutputs.of(OutputKeys.INSTALLER, file), TransferReports.evidence(file)))
+                .orElseGet(() -> ProbeResult.needed(
+                        installer.url(), new PlannedChange(PlannedChange.Verb.DOWNLOAD, installer.name(), "desktop")));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) throws ProblemException {
+        script.download(SCRIPT_FILE_NAME, installer, ports.artifacts());
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        ports.artifacts().fetch(installer, TransferReports.progress(context));
+    }
+}

@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Arch;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeCommands;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.port.RemoteCommand;
+import dev.hearth.provision.cluster.ClusterIdentityCheck;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Gathers all facts that later steps need from a node in one round trip, and rejects a node that belongs to another
+ * cluster.
+ */
+final class GatherFactsStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final boolean uninstalling;
+    private final StepPorts ports;
+
+    /**
+     * Creates the step.
+     *
+     * @param uninstalling whether k3s is to be uninstalled from the node, whatever its name and role in the cluster
+     */
+    GatherFactsStep(ClusterSpec spec, NodeSpec node, boolean uninstalling, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.uninstalling = uninstalling;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onNodeWithoutLock(
+                StepIds.facts(node),
+                "nodes",
+                node,
+                RetryPolicy.pollUntil(Duration.ofSeconds(60), Duration.ofSeconds(1), "survey"),
+                Edge.hard(StepIds.connect(node), "ssh"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        shell.host().prefetch(upcomingCommands());
+        NodeFacts facts = shell.collectBriefFacts(spec.addresses().vip());
+        Optional<Problem> blocker = findBlocker(facts);
+        if (blocker.isPresent()) {
+            return new ProbeResult.Impossible(blocker.get());
+        }
+        String evidence = facts.raw().first("os.name").orElse("Linux") + ", "
+                + facts.arch().map(Arch::id).orElse("?") + ", "
+                + facts.raw().first("res.cpus").orElse("?") + " CPU, "
+                + facts.raw()
+                        .number("res.memory-kib")
+                        .map(kib -> Math.round(kib / 1_048_576))
+                        .orElse(0L)
+                + " GiB";
+        return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.facts(node.name()), facts), evidence);
+    }
+
+    /** Returns the commands that the next steps will run on the node. Cluster-wide steps use the first server. */
+    private List<RemoteCommand> upcomingCommands() {
+        String unit = NodeConfigs.unitName(node);
+        Stream<RemoteCommand> nodeCommands = Stream.of(
+                NodeCommands.readFile(K3sPaths.SYSCTL),
+                NodeCommands.readFile(K3sPaths.REGISTRIES),
+                NodeCommands.readFile(K3sPaths.CONFIG),
+                NodeCommands.unitState(unit),
+                NodeCommands.k3sProcess(unit));
+        Stream<String> credentials = node.equals(spec.firstServer())
+                ? Stream.of(K3sPaths.KUBECONFIG, K3sPaths.TOKEN, K3sPaths.AGENT_TOKEN)
+                : Stream.of();
+        return Stream.concat(nodeCommands, credentials.map(NodeCommands::readFile))
+                .toList();
+    }
+
+    private Optional<Problem> findBlocker(NodeFacts facts) throws ProblemException, InterruptedException {
+        Optional<Problem> foreign = ClusterIdentityCheck.checkNode(spec, node, facts, ports);
+        if (foreign.isPresent()) {
+            return foreign;
+        }
+        Optional<String> mismatch =
+                uninstalling ? Optional.empty() : facts.k3s().findIdentityMismatch(node);
+        if (mismatch.isPresent()) {
+            return Optional.of(Problem.blocking(
+                    ProblemCode.NODE_CHANGED,
+                    Map.of(
+                            "node",
+                            node.name(),
+                            "found",
+                            mismatch.get(),
+                            "required",
+                            NodeFacts.ExistingK3s.plannedIdentity(node))));
+        }
+        if (facts.interfaceOf(node.address()).isEmpty()) {
+            String found = facts.addresses().stream()
+                    .map(candidate -> candidate.address().toString())
+                    .collect(Collectors.joining(", "));
+            return Optional.of(Problem.blocking(
+                    ProblemCode.NODE_ADDRESS_MISSING,
+                    Map.of("node", node.name(), "address", node.address().toString(), "found", found)));
+        }
+        if (facts.arch().isEmpty()) {
+            return Optional.of(Problem.blocking(
+                    ProblemCode.ARCH_NOT_OFFERED,
+                    Map.of(
+                            "arch",
+                            facts.raw().first("os.machine").orElse("?"),
+                            "component",
+                            "k3s",
+                            "node",
+                            node.name())));
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        script.call("mine", node.name(), spec.name());
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // Gathering facts is read-only.
+    }
+}

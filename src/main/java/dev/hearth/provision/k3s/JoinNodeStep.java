@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepLock;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeCommands;
+import dev.hearth.node.SystemdUnitState;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.AdoptedClusterRules;
+import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.provision.step.StepIds;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Starts k3s on a node that joins through the VIP, and waits until it is a full member. The server that initialised the
+ * cluster already is one. Servers join one at a time, each after the previous ones have become voters, because etcd
+ * allows only one learner (docs/facts.md, k3s: joining).
+ */
+final class JoinNodeStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final StepPorts ports;
+
+    JoinNodeStep(ClusterSpec spec, NodeSpec node, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        List<Edge> edges = new ArrayList<>(List.of(
+                Edge.hard(StepIds.api(spec), ControlPlaneSteps.apiEdgeReason(spec)),
+                Edge.hard(StepIds.READY, "learner")));
+        if (node.adopted()) {
+            edges.add(Edge.hard(StepIds.facts(node), "facts"));
+        } else {
+            edges.addAll(List.of(
+                    Edge.hard(StepIds.install(node), "unit"),
+                    Edge.hard(StepIds.reload(node), "settings"),
+                    Edge.hard(StepIds.replace(node), "name")));
+        }
+        earlierServers().forEach(server -> edges.add(Edge.ordering(StepIds.join(server), "learner")));
+        StepLock nodeLock = StepLock.node(node.name());
+        return new StepInfo(
+                StepIds.join(node),
+                "join",
+                node.name(),
+                edges,
+                node.role() == NodeRole.SERVER ? Set.of(nodeLock, StepLock.CLUSTER_MEMBERSHIP) : Set.of(nodeLock),
+                RetryPolicy.pollUntil(Duration.ofMinutes(8), Duration.ofSeconds(25), "Node " + node.name()));
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return node.equals(spec.firstServer()) || node.adopted()
+                ? List.of()
+                : List.of(new PlannedChange(
+                        PlannedChange.Verb.JOIN, NodeConfigs.unitName(node) + ".service", node.name()));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeMembership membership = NodeMembership.of(spec, node, ports, context);
+        if (node.adopted()) {
+            return membership.isComplete()
+                    ? ProbeResult.satisfied(membership.toString())
+                    : new ProbeResult.Impossible(AdoptedClusterRules.nodeOfflineProblem(node, membership.toString()));
+        }
+        NodeClient shell = ports.shell(node);
+        SystemdUnitState state = shell.unitState(NodeConfigs.unitName(node));
+        if (membership.isComplete() && state.isRunning()) {
+            return ProbeResult.satisfied(membership.toString());
+        }
+        earlierServers().stream()
+                .filter(server -> context.find(OutputKeys.facts(server.name())).isPresent())
+                .forEach(server -> context.requireSucceeded(StepIds.join(server)));
+        Optional<Problem> cause = StartupDiagnosis.findFatalCause(context, node, shell, state);
+        return cause.<ProbeResult>map(ProbeResult.Impossible::new)
+                .orElseGet(() -> ProbeResult.needed(
+                        NodeConfigs.unitName(node) + " " + state + ", " + membership,
+                        new PlannedChange(
+                                PlannedChange.Verb.JOIN, NodeConfigs.unitName(node) + ".service", node.name())));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        if (!node.equals(spec.firstServer())) {
+            script.run(node.name(), NodeCommands.startUnit(NodeConfigs.unitName(node)));
+        }
+        NodeMembership.scriptAwait(script, node);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        new K3sRestart(spec, node, ports).start(context);
+    }
+
+    /**
+     * Returns the servers that join before this node. One that has been offline throughout cannot be a learner, so it
+     * blocks no other.
+     */
+    private List<NodeSpec> earlierServers() {
+        return spec.servers().stream().takeWhile(server -> !server.equals(node)).toList();
+    }
+}

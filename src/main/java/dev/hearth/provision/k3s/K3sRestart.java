@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepLock;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.SystemdUnitState;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.ClusterMembers;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.NodeConfigs;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Restarts k3s on one node without losing quorum. It proceeds only while all other servers are healthy voters, and is
+ * complete when the node responds, is Ready and votes again. Pods keep running.
+ */
+public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    /** Returns the locks that a step must hold to restart k3s. */
+    public Set<StepLock> locks() {
+        StepLock nodeLock = StepLock.node(node.name());
+        return node.role() == NodeRole.SERVER
+                ? Set.of(nodeLock, StepLock.RESTART, StepLock.CLUSTER_MEMBERSHIP)
+                : Set.of(nodeLock, StepLock.RESTART);
+    }
+
+    /** Describes the restart. With one or two servers, the API server is unavailable meanwhile. */
+    public PlannedChange change() {
+        boolean causesDowntime = node.role() == NodeRole.SERVER && spec.quorum().faultTolerance() == 0;
+        return new PlannedChange(
+                PlannedChange.Verb.RESTART,
+                unitName() + ".service" + (causesDowntime ? ", API silent for some seconds" : ""),
+                node.name());
+    }
+
+    /** Returns whether {@link #requireSafe} would succeed now. */
+    boolean isSafe(StepContext context) throws ProblemException, InterruptedException {
+        return node.role() == NodeRole.AGENT
+                || ClusterMembers.of(spec, node, ports, context)
+                        .otherUnhealthyMembers()
+                        .isEmpty();
+    }
+
+    /**
+     * Checks that the restart keeps quorum.
+     *
+     * @throws ProblemException RESTART_LOSES_QUORUM, with Retry.SOON because a server that has just come back may vote
+     *     shortly
+     */
+    public void requireSafe(StepContext context) throws ProblemException, InterruptedException {
+        if (node.role() == NodeRole.AGENT) {
+            return;
+        }
+        ClusterMembers members = ClusterMembers.of(spec, node, ports, context);
+        if (!members.otherUnhealthyMembers().isEmpty()) {
+            throw Problem.blocking(
+                            ProblemCode.RESTART_LOSES_QUORUM,
+                            Map.of(
+                                    "node",
+                                    node.name(),
+                                    "others",
+                                    String.join(", ", members.otherUnhealthyMembers()),
+                                    "members",
+                                    String.valueOf(members.currentQuorum().servers()),
+                                    "majority",
+                                    String.valueOf(members.currentQuorum().majority())))
+                    .withRetry(RetryHint.SOON)
+                    .asException();
+        }
+    }
+
+    public void restart(StepContext context) throws ProblemException, InterruptedException {
+        requireSafe(context);
+        context.log("restart " + unitName() + " on " + node.name());
+        ports.shell(node).restartUnit(unitName());
+    }
+
+    /**
+     * Starts k3s if it is not running. An agent that runs without a Node is restarted, because a kubelet registers only
+     * at startup. This happens if the Node was deleted, or a snapshot from before the agent joined was restored.
+     */
+    public void start(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        if (node.role() == NodeRole.AGENT
+                && shell.unitState(unitName()).isRunning()
+                && NodeMembership.of(spec, node, ports, context).status().isEmpty()) {
+            context.log("restart " + unitName() + " on " + node.name() + ": no Node");
+            shell.restartUnit(unitName());
+        } else {
+            shell.startUnit(unitName());
+        }
+    }
+
+    /** Returns what is still missing for the node to be back, or empty if it is. */
+    public Optional<String> findUnmetCondition(StepContext context) throws ProblemException, InterruptedException {
+        SystemdUnitState state = ports.shell(node).unitState(unitName());
+        if (!state.isRunning()) {
+            return Optional.of(unitName() + " " + state);
+        }
+        if (node.role() == NodeRole.SERVER
+                && ports.network()
+                        .pingApi(node.address(), TIMEOUT)
+                        .filter(LocalNetwork.ApiPingResult::pong)
+                        .isEmpty()) {
+            return Optional.of("https://" + node.address() + ":6443/ping silent");
+        }
+        NodeMembership membership = NodeMembership.of(spec, node, ports, context);
+        return membership.isComplete() ? Optional.empty() : Optional.of(membership.toString());
+    }
+
+    public String unitName() {
+        return NodeConfigs.unitName(node);
+    }
+}

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptSection;
+import java.util.Optional;
+
+/**
+ * A node's membership state. It is complete when a server with etcd is Ready and a voter, or when an agent is Ready
+ * (docs/facts.md, k3s: joining).
+ */
+record NodeMembership(NodeSpec node, Optional<KubernetesNode> status) {
+    static NodeMembership of(ClusterSpec spec, NodeSpec node, StepPorts ports, StepContext context)
+            throws ProblemException, InterruptedException {
+        return new NodeMembership(
+                node,
+                ApiFailover.call(spec, ports, context, KubernetesApi::nodes).stream()
+                        .filter(found -> found.name().equals(node.name()))
+                        .findFirst());
+    }
+
+    /** Adds the wait for complete membership to an exported script. */
+    static void scriptAwait(ScriptSection script, NodeSpec node) {
+        script.await(
+                node.name() + " is a whole member",
+                "member",
+                node.name(),
+                node.role() == NodeRole.AGENT ? "agent" : "server");
+    }
+
+    /**
+     * Returns whether the node is a full member. Adopted servers may use a datastore other than etcd, and are then
+     * neither voters nor learners.
+     */
+    boolean isComplete() {
+        return status.filter(found -> found.isReady()
+                        && (node.role() == NodeRole.AGENT
+                                || found.isEtcdVoter()
+                                || (node.adopted() && !found.isEtcdMember())))
+                .isPresent();
+    }
+
+    @Override
+    public String toString() {
+        return status.map(found -> "Ready=" + found.conditions().getOrDefault("Ready", "-")
+                        + (node.role() == NodeRole.SERVER
+                                ? " EtcdIsVoter=" + found.conditions().getOrDefault("EtcdIsVoter", "-")
+                                : ""))
+                .orElse("Node " + node.name() + " absent");
+    }
+}

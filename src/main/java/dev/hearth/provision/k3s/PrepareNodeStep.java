@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeCommands;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.node.RegistriesFile;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Raises the kernel's inotify limits if they are too low for a node full of pods. Debian's 128 instances run out,
+ * causing "too many open files" in the kubelet and in pods. Only limits that are too low are written.
+ */
+final class PrepareNodeStep implements Step, ScriptExportable {
+    private static final String FILE_HEADER = "# Written by Hearth: limits for many pods\n";
+    private static final Map<String, Long> MINIMUM_LIMITS =
+            new TreeMap<>(Map.of("fs.inotify.max_user_instances", 512L, "fs.inotify.max_user_watches", 524_288L));
+
+    private static final Secret NO_MIRRORS = RegistriesFile.render(Collections.emptySortedMap());
+
+    private final NodeSpec node;
+    private final boolean hasMirrors;
+    private final StepPorts ports;
+
+    /**
+     * Creates the step.
+     *
+     * @param hasMirrors whether the plan names registry mirrors
+     */
+    PrepareNodeStep(NodeSpec node, boolean hasMirrors, StepPorts ports) {
+        this.node = node;
+        this.hasMirrors = hasMirrors;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onNode(
+                StepIds.prepare(node),
+                "nodes",
+                node,
+                RetryPolicy.immediate("cat " + K3sPaths.SYSCTL),
+                Edge.hard(StepIds.facts(node), "facts"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeFacts facts = context.require(OutputKeys.facts(node.name()));
+        List<String> reasons = new ArrayList<>();
+        List<PlannedChange> changes = new ArrayList<>();
+        if (!hasSufficientLimits(context)) {
+            limitsToRaise(facts)
+                    .keySet()
+                    .forEach(key -> reasons.add(key + "=" + facts.sysctl(key).orElse(0L)));
+            changes.add(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.SYSCTL, node.name()));
+        }
+        if (hasStaleMirrors()) {
+            reasons.add(K3sPaths.REGISTRIES + " has mirrors");
+            changes.add(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.REGISTRIES, node.name()));
+        }
+        return changes.isEmpty()
+                ? ProbeResult.satisfied(MINIMUM_LIMITS.keySet().stream()
+                        .map(key -> key + "="
+                                + facts.sysctl(key).map(String::valueOf).orElse("?"))
+                        .collect(Collectors.joining(" ")))
+                : new ProbeResult.Needed(String.join(" ", reasons), changes);
+    }
+
+    /**
+     * Returns whether the limits are high enough. The facts predate this step's changes, so the file counts directly
+     * after applying. At any other time it proves nothing, because it may not have been loaded.
+     */
+    private boolean hasSufficientLimits(StepContext context) throws ProblemException, InterruptedException {
+        Map<String, Long> tooLow = limitsToRaise(context.require(OutputKeys.facts(node.name())));
+        return tooLow.isEmpty() || (context.wasApplied() && writtenLimits().containsAll(tooLow.keySet()));
+    }
+
+    /** Returns the limits that Hearth's sysctl file sets. */
+    private Set<String> writtenLimits() throws ProblemException, InterruptedException {
+        String text = ports.shell(node)
+                .readFile(K3sPaths.SYSCTL)
+                .filter(found -> found.startsWith(FILE_HEADER))
+                .orElse("");
+        return MINIMUM_LIMITS.keySet().stream().filter(text::contains).collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns whether the mirrors of an earlier plan are still configured. A file that Hearth did not write is left
+     * alone.
+     */
+    private boolean hasStaleMirrors() throws ProblemException, InterruptedException {
+        return !hasMirrors
+                && ports.shell(node)
+                        .readFile(K3sPaths.REGISTRIES)
+                        .filter(RegistriesFile::isWrittenByHearth)
+                        .filter(text -> !text.equals(NO_MIRRORS.revealText()))
+                        .isPresent();
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        List<Object> arguments = new ArrayList<>(List.of("limits", node.name(), K3sPaths.SYSCTL, FILE_HEADER.strip()));
+        MINIMUM_LIMITS.forEach((key, minimum) -> arguments.addAll(List.of(key, minimum)));
+        script.call(arguments.toArray());
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        Set<String> tooLow =
+                limitsToRaise(context.require(OutputKeys.facts(node.name()))).keySet();
+        if (!tooLow.isEmpty()) {
+            Set<String> keys = new TreeSet<>(writtenLimits());
+            keys.addAll(tooLow);
+            shell.writeFile(
+                    K3sPaths.SYSCTL,
+                    "0644",
+                    Secret.of(FILE_HEADER
+                            + keys.stream()
+                                    .map(key -> key + " = " + MINIMUM_LIMITS.get(key) + "\n")
+                                    .collect(Collectors.joining())));
+            shell.runChecked(NodeCommands.loadSysctl(K3sPaths.SYSCTL));
+        }
+        if (hasStaleMirrors()) {
+            // Empty the file instead of deleting it: its modification time tells the reload step that k3s has not read
+            // it yet.
+            shell.writeFile(K3sPaths.REGISTRIES, "0600", NO_MIRRORS);
+        }
+    }
+
+    private static Map<String, Long> limitsToRaise(NodeFacts facts) {
+        return MINIMUM_LIMITS.entrySet().stream()
+                .filter(entry -> facts.sysctl(entry.getKey())
+                        .filter(value -> value < entry.getValue())
+                        .isPresent())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, two) -> one, TreeMap::new));
+    }
+}

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.PredictedOutput;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.node.K3sCertificateExpiry;
+import dev.hearth.node.K3sFlags;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.cluster.NodeObjects;
+import dev.hearth.provision.cluster.QuorumLossCheck;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads the admin kubeconfig and the server token that k3s generated on a server. The token decrypts etcd's bootstrap
+ * data, so it is read on demand and stored only in the recovery kit. Applying restarts k3s where its certificates have
+ * expired.
+ */
+final class ReadCredentialsStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    ReadCredentialsStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                StepIds.CREDENTIALS,
+                "k3s",
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(3),
+                        "https://" + spec.firstServer().address() + ":6443/readyz"),
+                List.of(Edge.hard(StepIds.START_SERVER, "server")));
+    }
+
+    /**
+     * Predicts the locally stored kubeconfig, which gives access to the same API server as long as the CA is the same.
+     */
+    @Override
+    public List<PredictedOutput> predictedOutputs() {
+        try {
+            Secret stored = ports.kubeconfigs().load(ports.kubeconfig());
+            return findCaData(stored)
+                    .map(caData -> PredictedOutput.of(
+                            OutputKeys.KUBECONFIG,
+                            stored,
+                            actual -> findCaData(actual).equals(Optional.of(caData))))
+                    .stream()
+                    .toList();
+        } catch (ProblemException e) {
+            return List.of();
+        }
+    }
+
+    private static Optional<String> findCaData(Secret kubeconfig) {
+        return kubeconfig
+                .revealText()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("certificate-authority-data:"))
+                .findFirst();
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec leadServer = context.require(OutputKeys.EXISTING_CLUSTER).leadServer();
+        NodeClient shell = ports.shell(leadServer);
+        Optional<Secret> kubeconfig = shell.readKubeconfig();
+        Optional<StepOutputs> tokens = K3sTokens.readAll(shell);
+        if (kubeconfig.isEmpty() || tokens.isEmpty()) {
+            return ProbeResult.needed((kubeconfig.isEmpty() ? K3sPaths.KUBECONFIG : K3sPaths.TOKEN) + " absent");
+        }
+        String version;
+        try {
+            version = ApiFailover.call(spec, ports, context, kubeconfig.get(), KubernetesApi::version);
+        } catch (ProblemException e) {
+            Optional<Problem> expired = K3sCertificateExpiry.checkExpired(
+                    kubeconfig.get(), K3sPaths.KUBECONFIG + " (" + leadServer.name() + ")", context.now());
+            if (expired.isEmpty()) {
+                throw QuorumLossCheck.explain(e, spec, ports, context);
+            }
+            return expiredResult(expired.get());
+        }
+        StepOutputs outputs = tokens.get().with(OutputKeys.KUBECONFIG, kubeconfig.get());
+        if (spec.isAdopted()) {
+            Optional<LiveObject> server = ApiFailover.call(
+                    spec, ports, context, kubeconfig.get(), api -> api.objects().get(NodeObjects.node(leadServer)));
+            outputs = outputs.with(
+                    OutputKeys.ADOPTED_SETTINGS,
+                    server.flatMap(NodeObjects::flags).orElseGet(K3sFlags::none));
+        }
+        return new ProbeResult.Satisfied(outputs, leadServer.name() + ", readyz " + version);
+    }
+
+    /**
+     * With expired certificates, the k3s components reject each other without saying why. k3s renews the certificates
+     * when it starts.
+     */
+    private ProbeResult expiredResult(Problem problem) {
+        return spec.isAdopted()
+                ? new ProbeResult.Impossible(problem)
+                : new ProbeResult.Drifted(
+                        "certificates ended " + problem.args().get("until"),
+                        spec.servers().stream()
+                                .map(server -> new PlannedChange(
+                                        PlannedChange.Verb.RESTART, K3sPaths.SERVER_UNIT + ".service", server.name()))
+                                .toList());
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        script.await("the API answers", "kubectl", "get", "--raw", "/readyz");
+        script.comment("it goes on to the servers that join, on standard input");
+        script.line("server_token=$(k3s_token \"$first\")");
+    }
+
+    /**
+     * k3s generates both files, so normally there is only waiting to do. If certificates have expired, there is no
+     * quorum to preserve, so all reachable servers are restarted at once.
+     */
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        List<NodeSpec> servers =
+                spec.servers().stream().filter(each -> !each.adopted()).toList();
+        List<ProblemException> failures = new ArrayList<>();
+        for (NodeSpec server : servers) {
+            try {
+                restartIfExpired(ports.shell(server), context);
+            } catch (ProblemException e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty() && failures.size() == servers.size()) {
+            throw failures.getFirst();
+        }
+    }
+
+    private static void restartIfExpired(NodeClient shell, StepContext context)
+            throws ProblemException, InterruptedException {
+        if (shell.k3sProcess(K3sPaths.SERVER_UNIT)
+                .certificatesExpireAt()
+                .filter(until -> until.isBefore(context.now()))
+                .isPresent()) {
+            context.log("restart " + K3sPaths.SERVER_UNIT + " on "
+                    + shell.host().access().host());
+            shell.restartUnit(K3sPaths.SERVER_UNIT);
+        }
+    }
+}

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.K3sCertificateExpiry;
+import dev.hearth.node.K3sFlags;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.K3sProcessInfo;
+import dev.hearth.node.NodeClient;
+import dev.hearth.provision.cluster.NodeObjects;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.K3sConfigOverrides;
+import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.provision.step.StepIds;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Ensures that k3s runs with the settings in its files.
+ *
+ * <p>k3s reads them only at startup (docs/facts.md, k3s: starting). It is restarted if its Node annotation or the
+ * files' modification times show that it runs with other settings, one node at a time and without losing quorum. This
+ * detects both files from an interrupted Hearth run and a manual restart with other settings.
+ *
+ * <p>k3s certificates are renewed the same way: k3s renews them at startup, and stops working if they expire first.
+ */
+final class ReloadK3sStep implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final StepPorts ports;
+    private final K3sRestart restart;
+
+    ReloadK3sStep(ClusterSpec spec, NodeSpec node, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.ports = ports;
+        this.restart = new K3sRestart(spec, node, ports);
+    }
+
+    @Override
+    public StepInfo info() {
+        List<Edge> edges = new ArrayList<>(
+                List.of(Edge.hard(StepIds.CREDENTIALS, "api"), Edge.hard(StepIds.config(node), "config")));
+        edges.add(
+                spec.sources().registries().isEmpty()
+                        ? Edge.ordering(StepIds.prepare(node), "registries")
+                        : Edge.hard(StepIds.registries(node), "registries"));
+        return new StepInfo(
+                StepIds.reload(node),
+                "k3s",
+                node.name(),
+                edges,
+                restart.locks(),
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(8), Duration.ofSeconds(3), "k3s.io/node-args of Node " + node.name()));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        K3sProcessInfo process = shell.k3sProcess(restart.unitName());
+        K3sFlags desired = NodeConfigs.requiredFlags(spec, node, context);
+        K3sConfigOverrides overrides = K3sConfigOverrides.of(node.name(), desired, process, shell);
+        if (overrides.conflict().isPresent()) {
+            return new ProbeResult.Impossible(overrides.conflict().get());
+        }
+        if (process.startedAt().isEmpty() && !context.wasApplied()) {
+            return ProbeResult.satisfied(restart.unitName() + " not started");
+        }
+        List<String> reasons = restartReasons(desired, overrides, process, context);
+        if (!reasons.isEmpty()) {
+            restart.requireSafe(context);
+            return new ProbeResult.Drifted(String.join("; ", reasons), List.of(restart.change()));
+        }
+        Optional<String> missing = context.wasApplied() ? restart.findUnmetCondition(context) : Optional.empty();
+        return missing.<ProbeResult>map(ProbeResult::needed)
+                .orElseGet(() -> ProbeResult.satisfied("runs with " + K3sPaths.CONFIG
+                        + process.certificatesExpireAt()
+                                .map(until -> ", certificates until " + toDate(until))
+                                .orElse("")));
+    }
+
+    private static LocalDate toDate(Instant time) {
+        return LocalDate.ofInstant(time, ZoneOffset.UTC);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        restart.restart(context);
+    }
+
+    private List<String> restartReasons(
+            K3sFlags desired, K3sConfigOverrides overrides, K3sProcessInfo process, StepContext context)
+            throws ProblemException, InterruptedException {
+        List<String> reasons = new ArrayList<>();
+        Optional<K3sFlags> running = runningFlags(context);
+        if (running.isPresent()) {
+            List<String> differences = running.get().without(NodeConfigs.UNCOMPARED_KEYS).differences(desired).stream()
+                    .filter(key ->
+                            !overrides.keys().contains(key) || !running.get().includes(key, desired))
+                    .toList();
+            if (!differences.isEmpty()) {
+                reasons.add("runs with another " + String.join(", ", differences));
+            }
+        } else if (process.isModifiedSinceStart(K3sPaths.CONFIG)) {
+            reasons.add(K3sPaths.CONFIG + " is newer than the process");
+        }
+        if (process.isModifiedSinceStart(K3sPaths.REGISTRIES)) {
+            reasons.add(K3sPaths.REGISTRIES + " is newer than the process");
+        }
+        Optional<Instant> expiry = process.certificatesExpireAt()
+                .filter(until -> until.isBefore(context.now().plus(K3sCertificateExpiry.RENEWAL_WINDOW)));
+        // Weeks remain until expiry, so an offline server is brought back first.
+        if (expiry.isPresent() && restart.isSafe(context)) {
+            reasons.add("certificates end " + toDate(expiry.get()));
+        }
+        if (reasons.isEmpty() && node.role() == NodeRole.SERVER) {
+            findMissingSans().ifPresent(reasons::add);
+        }
+        return reasons;
+    }
+
+    /** Returns the flags in the Node's annotation, or empty if the Node does not exist yet or has none. */
+    private Optional<K3sFlags> runningFlags(StepContext context) throws ProblemException, InterruptedException {
+        return ApiFailover.call(spec, ports, context, api -> api.objects().get(NodeObjects.node(node)))
+                .flatMap(NodeObjects::flags);
+    }
+
+    /**
+     * Describes the TLS SANs that the server's certificate lacks. k3s adds them when it starts (docs/facts.md, k3s:
+     * names in the certificate).
+     */
+    private Optional<String> findMissingSans() throws ProblemException, InterruptedException {
+        List<String> missing = new ArrayList<>(NodeConfigs.requiredSans(spec, node));
+        ports.network()
+                .pingApi(node.address(), TIMEOUT)
+                .ifPresentOrElse(response -> missing.removeAll(response.sans()), missing::clear);
+        return missing.isEmpty() ? Optional.empty() : Optional.of("certificate without " + String.join(", ", missing));
+    }
+}

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.K3sCertificateExpiry;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Stores the kubeconfig in the local cluster folder, with the VIP as its server and mode 0600. */
+final class SaveKubeconfigStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    SaveKubeconfigStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        List<Edge> edges =
+                new ArrayList<>(List.of(Edge.hard(StepIds.api(spec), ControlPlaneSteps.apiEdgeReason(spec))));
+        spec.servers().stream()
+                .filter(server -> !server.adopted())
+                .forEach(server -> edges.add(Edge.ordering(StepIds.reload(server), "renewed")));
+        return StepInfos.onCluster(
+                StepIds.KUBECONFIG, "finish", RetryPolicy.immediate("context " + spec.name()), edges);
+    }
+
+    @Override
+    public boolean isLocalPreparation() {
+        return true;
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(new PlannedChange(
+                PlannedChange.Verb.WRITE, ports.kubeconfig().getFileName().toString(), "desktop"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        return isStoredValid(context)
+                ? ProbeResult.satisfied("context " + spec.name() + " -> https://"
+                        + spec.addresses().vip() + ":6443")
+                : ProbeResult.needed(
+                        "context " + spec.name() + " absent",
+                        new PlannedChange(
+                                PlannedChange.Verb.WRITE,
+                                ports.kubeconfig().getFileName().toString(),
+                                "desktop"));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        script.comment("where Hearth looks for it");
+        script.call("keep_kubeconfig", ports.kubeconfig(), spec.name(), NodeConfigs.apiUrl(spec));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        ports.kubeconfigs().renew(ports.kubeconfig(), spec.name(), desiredKubeconfig(context));
+    }
+
+    /**
+     * Returns whether the stored kubeconfig can stay. Each server signs its own admin certificate, so one from another
+     * server is kept while the API server accepts it, until one that expires later is available.
+     */
+    private boolean isStoredValid(StepContext context) throws InterruptedException {
+        String vip = spec.addresses().vip().toString();
+        try {
+            Secret stored = ports.kubeconfigs().load(ports.kubeconfig());
+            return ports.kubeconfigs()
+                            .contains(
+                                    ports.kubeconfig(),
+                                    spec.name(),
+                                    ports.apis().rewriteKubeconfig(stored, vip, spec.name()))
+                    && !ports.apis().open(vip, stored).nodes().isEmpty()
+                    && !(K3sCertificateExpiry.isRenewable(stored, context.now())
+                            && K3sCertificateExpiry.expiry(latestKubeconfig(context))
+                                    .filter(K3sCertificateExpiry.expiry(stored).orElseThrow()::isBefore)
+                                    .isPresent());
+        } catch (ProblemException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Returns the newest kubeconfig. k3s may have restarted since it was read, in which case it has signed a new one.
+     */
+    private Secret latestKubeconfig(StepContext context) throws ProblemException, InterruptedException {
+        Secret fromServer = context.require(OutputKeys.KUBECONFIG);
+        return K3sCertificateExpiry.isRenewable(fromServer, context.now())
+                ? ports.shell(context.require(OutputKeys.EXISTING_CLUSTER).leadServer())
+                        .readKubeconfig()
+                        .orElse(fromServer)
+                : fromServer;
+    }
+
+    private Secret desiredKubeconfig(StepContext context) throws ProblemException, InterruptedException {
+        return ports.apis()
+                .rewriteKubeconfig(
+                        latestKubeconfig(context), spec.addresses().vip().toString(), spec.name());
+    }
+}

@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeCommands;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.node.SystemdUnitState;
+import dev.hearth.provision.cluster.QuorumLossCheck;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.AdoptedClusterRules;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Starts k3s on the server that initialises the cluster and waits until it has started. A server that is already
+ * running is enough. If k3s is stopped on so many servers that etcd has no quorum, they are started together, because
+ * one alone would wait for the others forever.
+ */
+final class StartServerStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final Releases releases;
+    private final StepPorts ports;
+
+    StartServerStep(ClusterSpec spec, Releases releases, StepPorts ports) {
+        this.spec = spec;
+        this.releases = releases;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        List<Edge> edges = new ArrayList<>(
+                List.of(Edge.hard(StepIds.DETECT_CLUSTER, "standing"), firstServerEdge(spec.firstServer())));
+        spec.servers().stream().skip(1).forEach(server -> edges.add(Edge.ordering(StepIds.facts(server), "facts")));
+        return StepInfos.onCluster(
+                StepIds.START_SERVER,
+                "k3s",
+                RetryPolicy.pollUntil(Duration.ofMinutes(5), Duration.ofSeconds(20), "systemctl show k3s"),
+                edges);
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(new PlannedChange(
+                PlannedChange.Verb.START, "k3s.service", spec.firstServer().name()));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec node = leadServer(context);
+        NodeClient shell = ports.shell(node);
+        SystemdUnitState state = shell.unitState(K3sPaths.SERVER_UNIT);
+        List<NodeSpec> stopped = serversNeededForQuorum(context);
+        if (state.isRunning() && stopped.isEmpty()) {
+            return ProbeResult.satisfied(node.name() + " k3s " + state);
+        }
+        if (node.adopted() && !state.isRunning()) {
+            return new ProbeResult.Impossible(AdoptedClusterRules.nodeOfflineProblem(node, "k3s " + state));
+        }
+        if (node.equals(spec.firstServer()) && !state.isRunning()) {
+            context.requireSucceeded(StepIds.install(node));
+        }
+        Optional<Problem> cause = StartupDiagnosis.findFatalCause(context, node, shell, state);
+        Optional<Problem> quorumLoss = cause.isEmpty() && context.wasApplied() && stopped.isEmpty()
+                ? QuorumLossCheck.check(spec, ports, context)
+                : Optional.empty();
+        if (quorumLoss.isPresent()) {
+            return new ProbeResult.Stalled(node.name() + " k3s " + state, quorumLoss.get());
+        }
+        List<PlannedChange> changes = Stream.concat(
+                        state.isRunning() ? Stream.empty() : Stream.of(node), stopped.stream())
+                .map(server -> new PlannedChange(PlannedChange.Verb.START, "k3s.service", server.name()))
+                .toList();
+        return cause.<ProbeResult>map(ProbeResult.Impossible::new)
+                .orElseGet(() -> new ProbeResult.Needed(node.name() + " k3s " + state, changes));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        String first = spec.firstServer().name();
+        script.run(first, NodeCommands.startUnit(K3sPaths.SERVER_UNIT));
+        script.await("k3s runs on " + first, "on", first, "systemctl", "is-active", "--quiet", K3sPaths.SERVER_UNIT);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        if (spec.servers().stream()
+                .allMatch(server -> existingK3s(context, server)
+                        .filter(k3s -> !k3s.etcdMember() && k3s.caFingerprint().isEmpty())
+                        .isPresent())) {
+            // This is a new cluster. The kubeconfig of an earlier cluster with the same name would make it look like a
+            // different one.
+            ports.kubeconfigs().archive(ports.kubeconfig());
+            if (!ports.artifacts().loadReleases(spec.sources()).equals(releases)) {
+                // The earlier cluster's versions no longer apply either. A run that is interrupted here resumes with
+                // these.
+                ports.artifacts().recordReleases(spec.sources(), releases);
+            }
+        }
+        List<NodeSpec> others = serversNeededForQuorum(context);
+        ports.shell(leadServer(context)).startUnit(K3sPaths.SERVER_UNIT);
+        for (NodeSpec server : others) {
+            context.log("start k3s on " + server.name());
+            ports.shell(server).startUnit(K3sPaths.SERVER_UNIT);
+        }
+    }
+
+    /**
+     * Returns the other members on which k3s is stopped, if etcd has no quorum without them. Otherwise they are started
+     * by their join steps. A server that could not be probed may be a member.
+     */
+    private List<NodeSpec> serversNeededForQuorum(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec lead = leadServer(context);
+        List<NodeSpec> members = spec.servers().stream()
+                .filter(server -> existingK3s(context, server)
+                        .filter(k3s -> !k3s.etcdMember())
+                        .isEmpty())
+                .toList();
+        List<NodeSpec> stopped = new ArrayList<>();
+        int up = 0;
+        for (NodeSpec server : members) {
+            Optional<NodeFacts.ExistingK3s> k3s = existingK3s(context, server);
+            if (k3s.isEmpty()) {
+                continue;
+            }
+            if (server.equals(lead)
+                    || k3s.get().active()
+                    || ports.shell(server).unitState(K3sPaths.SERVER_UNIT).isStarted()) {
+                up++;
+            } else if (!server.adopted() && k3s.get().units().contains(K3sPaths.SERVER_UNIT)) {
+                stopped.add(server);
+            }
+        }
+        return stopped.isEmpty() || new Quorum(members.size()).remainingFaultTolerance(up) >= 0 || isApiReady(lead)
+                ? List.of()
+                : stopped;
+    }
+
+    /**
+     * Returns whether the API server is ready. If so, it has quorum regardless of the data on other servers, and stale
+     * data from before a restore must not be started.
+     */
+    private boolean isApiReady(NodeSpec lead) throws ProblemException, InterruptedException {
+        Optional<Secret> kubeconfig = ports.shell(lead).readKubeconfig();
+        try {
+            return kubeconfig.isPresent()
+                    && !ports.apis()
+                            .open(lead.address().toString(), kubeconfig.get())
+                            .version()
+                            .isEmpty();
+        } catch (ProblemException e) {
+            return false;
+        }
+    }
+
+    private static Optional<NodeFacts.ExistingK3s> existingK3s(StepContext context, NodeSpec server) {
+        return context.find(OutputKeys.facts(server.name())).map(NodeFacts::k3s);
+    }
+
+    private static Edge firstServerEdge(NodeSpec server) {
+        return server.adopted()
+                ? Edge.ordering(StepIds.facts(server), "unit")
+                : Edge.ordering(StepIds.install(server), "unit");
+    }
+
+    private static NodeSpec leadServer(StepContext context) {
+        return context.require(OutputKeys.EXISTING_CLUSTER).leadServer();
+    }
+}

@@ -1,0 +1,178 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.RolloutStatus;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.cluster.NodeObjects;
+import dev.hearth.provision.context.ClusterMembers;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Verifies through the VIP that every node is Ready, every server is an etcd voter, and kube-vip runs on all servers.
+ * After a node removal, nodes that were offline before may still be offline. Applying uncordons planned nodes that an
+ * unfinished removal left cordoned.
+ */
+final class VerifyClusterStep implements Step, ScriptExportable {
+    private static final List<String> PRESSURES = List.of("DiskPressure", "MemoryPressure", "PIDPressure");
+    private final ClusterSpec spec;
+    private final List<Edge> edges;
+    private final StepPorts ports;
+
+    VerifyClusterStep(ClusterSpec spec, List<Edge> edges, StepPorts ports) {
+        this.spec = spec;
+        this.edges = List.copyOf(edges);
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                StepIds.VERIFY,
+                "finish",
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(5),
+                        "https://" + spec.addresses().vip() + ":6443"),
+                edges);
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesApi api = ports.openApiAtVip(spec, context);
+        List<KubernetesNode> found = api.nodes();
+        List<String> missing = new ArrayList<>();
+        Set<String> offlineBefore = context.find(OutputKeys.MEMBERS_BEFORE)
+                .map(ClusterMembers::offlineNodes)
+                .orElse(Set.of());
+        List<String> offline = new ArrayList<>();
+        for (NodeSpec node : spec.nodes()) {
+            NodeMembership membership = new NodeMembership(
+                    node,
+                    found.stream()
+                            .filter(status -> status.name().equals(node.name()))
+                            .findFirst());
+            if (!membership.isComplete() && offlineBefore.contains(node.name())) {
+                offline.add(node.name());
+            } else if (!membership.isComplete()) {
+                missing.add(node.name() + " " + membership);
+            }
+        }
+        List<KubernetesNode> cordoned = cordonedForRemoval(found);
+        if (!cordoned.isEmpty()) {
+            return new ProbeResult.Drifted(
+                    "kept for a removal that did not end: "
+                            + cordoned.stream().map(KubernetesNode::name).collect(Collectors.joining(", ")),
+                    cordoned.stream()
+                            .map(node -> new PlannedChange(
+                                    PlannedChange.Verb.CHANGE,
+                                    NodeObjects.node(node.name()) + " schedulable",
+                                    "cluster"))
+                            .toList());
+        }
+        Optional<RolloutStatus> kubeVip = api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET);
+        if (!spec.isAdopted()
+                && kubeVip.filter(status -> isRolledOut(status, offline)).isEmpty()) {
+            missing.add(KubeVipManifests.DAEMON_SET + " "
+                    + kubeVip.map(status -> status.ready() + "/" + status.desired())
+                            .orElse("absent"));
+        }
+        long ready = found.stream().filter(KubernetesNode::isReady).count();
+        long voters = found.stream().filter(KubernetesNode::isEtcdVoter).count();
+        if (missing.isEmpty()) {
+            Optional<NodeSpec> apiNode = spec.apiNode();
+            String address = apiNode.isPresent()
+                    ? "API " + apiNode.get().address() + " of " + apiNode.get().name()
+                    : "VIP " + spec.addresses().vip() + " on "
+                            + api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
+                                    .orElse("?");
+            return ProbeResult.satisfied(ready + " Ready, " + voters + " voters, " + address
+                    + (offline.isEmpty() ? "" : "; away as before: " + String.join(", ", offline)));
+        }
+        String summary = String.join("; ", missing);
+        return found.stream()
+                .map(VerifyClusterStep::findPressure)
+                .flatMap(Optional::stream)
+                .findFirst()
+                .<ProbeResult>map(problem -> new ProbeResult.Stalled(summary + "; " + problem.args(), problem))
+                .orElseGet(() -> ProbeResult.needed(summary));
+    }
+
+    /**
+     * Returns whether kube-vip is rolled out, allowing for offline servers, on which the DaemonSet also wants a pod.
+     */
+    private boolean isRolledOut(RolloutStatus status, List<String> offline) {
+        int offlineServers = (int) spec.servers().stream()
+                .map(NodeSpec::name)
+                .filter(offline::contains)
+                .count();
+        return status.isComplete()
+                || (offlineServers > 0 && status.ready() > 0 && status.ready() >= status.desired() - offlineServers);
+    }
+
+    /**
+     * Returns the node's pressure condition. Under pressure the kubelet starts no pods and evicts some (Kubernetes,
+     * "Node-pressure Eviction").
+     */
+    private static Optional<Problem> findPressure(KubernetesNode node) {
+        return PRESSURES.stream()
+                .filter(kind -> "True".equals(node.conditions().get(kind)))
+                .findFirst()
+                .map(kind ->
+                        Problem.blocking(ProblemCode.NODE_PRESSURE, Map.of("node", node.name(), "pressure", kind)));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        spec.nodes().forEach(node -> NodeMembership.scriptAwait(script, node));
+        script.call(
+                "rolled_out",
+                script.timeout().toSeconds(),
+                KubeVipManifests.NAMESPACE,
+                "daemonset/" + KubeVipManifests.DAEMON_SET);
+    }
+
+    /** Returns the planned nodes that a removal cordoned before it was stopped. */
+    private List<KubernetesNode> cordonedForRemoval(List<KubernetesNode> found) {
+        Set<String> planned = spec.nodes().stream().map(NodeSpec::name).collect(Collectors.toSet());
+        return found.stream()
+                .filter(KubernetesNode::isLeaving)
+                .filter(node -> planned.contains(node.name()))
+                .toList();
+    }
+
+    /** Uncordons those nodes. Anything else that is missing can only be waited for. */
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesApi api = ports.openApiAtVip(spec, context);
+        for (KubernetesNode node : cordonedForRemoval(api.nodes())) {
+            context.log("uncordon " + node.name());
+            api.objects().uncordon(node.name());
+        }
+    }
+}

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.K3sConfig;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.NodeConfigFile;
+import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import dev.hearth.support.ShellQuoting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Writes a node's config.yaml. If k3s is already running, a difference counts as drift, and {@link ReloadK3sStep} makes
+ * k3s read the file.
+ */
+final class WriteK3sConfigStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final StepPorts ports;
+
+    WriteK3sConfigStep(ClusterSpec spec, NodeSpec node, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        Edge facts = Edge.hard(StepIds.facts(node), "facts");
+        List<Edge> edges = List.of(
+                facts,
+                node.equals(spec.firstServer())
+                        ? Edge.hard(StepIds.DETECT_CLUSTER, "standing")
+                        : Edge.hard(StepIds.CREDENTIALS, "token"));
+        return StepInfos.onNode(
+                StepIds.config(node),
+                "k3s",
+                node,
+                RetryPolicy.immediate("cat " + K3sPaths.CONFIG),
+                edges.toArray(Edge[]::new));
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.CONFIG, node.name()));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        Optional<String> text = shell.readFile(K3sPaths.CONFIG);
+        if (text.isEmpty()) {
+            return new ProbeResult.Needed(K3sPaths.CONFIG + " absent", plannedChanges());
+        }
+        Optional<K3sConfig> existing = K3sConfig.parse(text.get());
+        K3sConfig desired = desiredConfig(existing, shell, context);
+        boolean member = context.require(OutputKeys.facts(node.name())).k3s().hasServerData();
+        List<String> userSettings = NodeConfigFile.findUserSettings(text.get(), desired);
+        List<String> differences = existing.map(config -> NodeConfigs.differences(spec, node, config, desired, member))
+                .orElseGet(() -> Stream.concat(Stream.of("format"), userSettings.stream())
+                        .toList());
+        if (differences.isEmpty()) {
+            return ProbeResult.satisfied(K3sPaths.CONFIG);
+        }
+        String reason = K3sPaths.CONFIG + " differs: " + String.join(", ", differences);
+        List<PlannedChange> changes = NodeConfigFile.changes(node.name(), userSettings);
+        return shell.unitState(NodeConfigs.unitName(node)).isStarted()
+                ? new ProbeResult.Drifted(reason, changes)
+                : new ProbeResult.Needed(reason, changes);
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        boolean isFirstServer = node.equals(spec.firstServer());
+        K3sConfig planned = NodeConfigs.plannedConfig(spec, node);
+        if (node.networkInterface() != null) {
+            planned = planned.with(NodeConfigs.FLANNEL_INTERFACE, node.networkInterface());
+        }
+        List<String> runtimeSettings = new ArrayList<>();
+        if (node.networkInterface() == null) {
+            script.line("interface=$(" + ShellQuoting.quoteIfNeeded("interface_of", node.name(), node.address()) + ")");
+            runtimeSettings.add("setting " + NodeConfigs.FLANNEL_INTERFACE + " \"$interface\"");
+        }
+        if (node.role() == NodeRole.SERVER) {
+            runtimeSettings.add("setting " + NodeConfigs.AGENT_TOKEN + " \"$agent_token\"");
+        }
+        if (!isFirstServer) {
+            runtimeSettings.add("setting " + NodeConfigs.TOKEN
+                    + (node.role() == NodeRole.SERVER
+                            ? " \"$server_token\""
+                            : " \"${server_token%%::*}::node:$agent_token\""));
+        }
+        script.writeFile(
+                node.name(),
+                K3sPaths.CONFIG,
+                "0600",
+                (isFirstServer ? NodeConfigs.withClusterInit(planned) : NodeConfigs.withServerUrl(spec, planned))
+                        .render(),
+                runtimeSettings);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        NodeConfigFile.write(
+                shell, desiredConfig(shell.readFile(K3sPaths.CONFIG).flatMap(K3sConfig::parse), shell, context));
+    }
+
+    /**
+     * Returns the desired config. The first server is probed before the cluster's tokens have been read, so the agent
+     * token is taken from the server itself.
+     */
+    private K3sConfig desiredConfig(Optional<K3sConfig> existing, NodeClient shell, StepContext context)
+            throws ProblemException, InterruptedException {
+        K3sConfig desired = NodeConfigs.of(spec, node, context);
+        if (!node.equals(spec.firstServer())
+                || context.find(OutputKeys.AGENT_TOKEN).isPresent()) {
+            return desired;
+        }
+        Optional<String> agentToken = existing.isPresent()
+                ? Optional.ofNullable(existing.get().values().get(NodeConfigs.AGENT_TOKEN))
+                : K3sTokens.readAll(shell)
+                        .flatMap(tokens -> tokens.find(OutputKeys.AGENT_TOKEN))
+                        .map(Secret::revealText);
+        return agentToken
+                .map(password -> desired.with(NodeConfigs.AGENT_TOKEN, password))
+                .orElse(desired);
+    }
+}

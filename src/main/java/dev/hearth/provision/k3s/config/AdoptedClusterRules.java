@@ -1,0 +1,146 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s.config;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.node.K3sConfig;
+import dev.hearth.node.K3sFlags;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.provision.context.StepPorts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Rules for imported clusters, which Hearth did not create. */
+public final class AdoptedClusterRules {
+    /**
+     * Settings that a joining server copies from the others. k3s compares some of them and refuses to join on a
+     * difference ("critical configuration value mismatch", k3s pkg/daemons/config CriticalControlArgs). The rest cause
+     * trouble only when servers disagree.
+     */
+    private static final Set<String> CLUSTER_WIDE_SETTINGS = Set.of(
+            "cluster-cidr",
+            "service-cidr",
+            "service-node-port-range",
+            "cluster-dns",
+            "cluster-domain",
+            "flannel-backend",
+            "flannel-ipv6-masq",
+            "flannel-external-ip",
+            "egress-selector-mode",
+            "secrets-encryption",
+            "secrets-encryption-provider",
+            "embedded-registry",
+            "disable",
+            "disable-cloud-controller",
+            "disable-helm-controller",
+            "disable-kube-proxy",
+            "disable-network-policy",
+            "servicelb-namespace",
+            "etcd-arg",
+            "kube-apiserver-arg",
+            "kube-controller-manager-arg",
+            "kube-scheduler-arg",
+            "kube-cloud-controller-manager-arg",
+            NodeConfigs.KUBECONFIG_MODE);
+
+    private AdoptedClusterRules() {}
+
+    /**
+     * Returns the config with the cluster-wide settings of the running servers. The TLS SANs remain the new server's
+     * own.
+     */
+    static K3sConfig withClusterSettings(K3sFlags running, K3sConfig config) {
+        K3sConfig result = config;
+        for (Map.Entry<String, List<String>> flag : running.values().entrySet()) {
+            if (CLUSTER_WIDE_SETTINGS.contains(flag.getKey())) {
+                result = flag.getValue().size() == 1
+                        ? result.with(flag.getKey(), flag.getValue().getFirst())
+                        : result.with(flag.getKey(), flag.getValue());
+            }
+        }
+        return result;
+    }
+
+    /**
+     * Returns whether a server has the settings of a cluster that Hearth created. Only Hearth gives etcd the fast
+     * timing. The slow timing is the k3s default, which others also write explicitly, so it counts only together with
+     * the kubeconfig mode that Hearth always sets.
+     */
+    public static boolean hasHearthSettings(K3sFlags server) {
+        return hasValues(server, NodeConfigs.ETCD_ARG, EtcdTiming.QUICK.arguments())
+                || (hasValues(server, NodeConfigs.ETCD_ARG, EtcdTiming.PATIENT.arguments())
+                        && hasValues(server, NodeConfigs.KUBECONFIG_MODE, List.of(NodeConfigs.OWNER_ONLY)));
+    }
+
+    private static boolean hasValues(K3sFlags server, String key, List<String> values) {
+        return server.satisfies(key, new K3sFlags(new TreeMap<>(Map.of(key, values))));
+    }
+
+    /**
+     * Returns the cluster-wide settings on which the servers disagree.
+     *
+     * @param servers each server's flags, by name
+     * @return one entry per setting, such as {@code disable: node1 traefik, node2 -}
+     */
+    public static List<String> findDisagreements(SortedMap<String, K3sFlags> servers) {
+        return CLUSTER_WIDE_SETTINGS.stream()
+                .sorted()
+                .filter(key -> servers.values().stream()
+                        .anyMatch(flags ->
+                                !flags.satisfies(key, servers.firstEntry().getValue())))
+                .map(key -> key + ": "
+                        + servers.entrySet().stream()
+                                .map(server -> server.getKey() + " "
+                                        + String.join(
+                                                " ", server.getValue().values().getOrDefault(key, List.of("-"))))
+                                .collect(Collectors.joining(", ")))
+                .toList();
+    }
+
+    /**
+     * Returns a problem if the cluster is an imported one although no server in its plan is marked as adopted. The last
+     * adopted server may have left, while the servers that Hearth joined still run with its settings. Applying Hearth's
+     * own settings would remove the bundled Traefik and ServiceLB, and change values that k3s compares between servers.
+     *
+     * @param members the planned servers that have cluster data
+     */
+    public static Optional<Problem> findUndeclaredAdoption(ClusterSpec spec, List<NodeSpec> members, StepPorts ports)
+            throws ProblemException, InterruptedException {
+        if (spec.isAdopted() || members.isEmpty()) {
+            return Optional.empty();
+        }
+        for (NodeSpec member : members) {
+            K3sFlags written = K3sConfigOverrides.toFlags(K3sConfigOverrides.parse(
+                    ports.shell(member).readFile(K3sPaths.CONFIG).orElse("")));
+            if (!joinedAdoptedCluster(written, K3sFlags.of(NodeConfigs.plannedConfig(spec, member)))) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(Problem.blocking(
+                ProblemCode.ADOPTED_UNSAID,
+                Map.of("nodes", members.stream().map(NodeSpec::name).collect(Collectors.joining(", ")))));
+    }
+
+    /**
+     * Returns whether Hearth wrote this file for a server that joined an imported cluster. Such a file has TLS SANs but
+     * neither of the two settings that are typical of Hearth's clusters and rare elsewhere. An edited file may lack one
+     * of the two.
+     */
+    private static boolean joinedAdoptedCluster(K3sFlags written, K3sFlags planned) {
+        return written.values().containsKey("tls-san")
+                && !hasHearthSettings(written)
+                && !written.satisfies(NodeConfigs.KUBECONFIG_MODE, planned);
+    }
+
+    public static Problem nodeOfflineProblem(NodeSpec node, String found) {
+        return Problem.blocking(ProblemCode.ADOPTED_NODE_AWAY, Map.of("node", node.name(), "found", found));
+    }
+}

@@ -1,0 +1,163 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.k3s.config;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.node.K3sConfig;
+import dev.hearth.node.K3sFlags;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.context.OutputKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Builds the content of each node's config.yaml (docs/facts.md, k3s: settings). */
+public final class NodeConfigs {
+    /** k3s ignores these once a server has its database (k3s documentation, "High Availability Embedded etcd"). */
+    private static final Set<String> JOIN_ONLY_KEYS = Set.of("cluster-init", "server", "token");
+
+    static final String ETCD_ARG = "etcd-arg";
+    static final String KUBECONFIG_MODE = "write-kubeconfig-mode";
+    static final String OWNER_ONLY = "0600";
+    public static final String AGENT_TOKEN = "agent-token";
+    public static final String TOKEN = "token";
+    public static final String FLANNEL_INTERFACE = "flannel-iface";
+    /** Keys that a running k3s does not reveal, or that no longer matter to it. */
+    public static final Set<String> UNCOMPARED_KEYS = Set.of("cluster-init", "server", "token", AGENT_TOKEN);
+
+    private NodeConfigs() {}
+
+    public static String unitName(NodeSpec node) {
+        return node.role() == NodeRole.SERVER ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT;
+    }
+
+    public static K3sConfig of(ClusterSpec spec, NodeSpec node, StepContext context) {
+        K3sConfig config = baseConfig(spec, node, context);
+        return initializesCluster(spec, node, context)
+                ? withClusterInit(config)
+                : withServerUrl(spec, config).with(TOKEN, joinToken(node, context));
+    }
+
+    public static K3sConfig withClusterInit(K3sConfig config) {
+        return config.with("cluster-init", "true");
+    }
+
+    /** Adds the server URL to join, but not the token. */
+    public static K3sConfig withServerUrl(ClusterSpec spec, K3sConfig config) {
+        return config.with("server", apiUrl(spec));
+    }
+
+    private static String joinToken(NodeSpec node, StepContext context) {
+        Secret token = context.require(OutputKeys.TOKEN);
+        return node.role() == NodeRole.SERVER
+                ? token.revealText().strip()
+                : context.find(OutputKeys.AGENT_TOKEN)
+                        .map(agentToken -> K3sTokens.agentToken(token, agentToken))
+                        .orElseGet(() -> token.revealText().strip());
+    }
+
+    public static String apiUrl(ClusterSpec spec) {
+        return "https://" + spec.addresses().vip() + ":6443";
+    }
+
+    /** Returns the settings that a node has whether it initialises the cluster or joins it. */
+    static K3sConfig baseConfig(ClusterSpec spec, NodeSpec node, StepContext context) {
+        NodeFacts facts = context.require(OutputKeys.facts(node.name()));
+        String networkInterface = node.networkInterface() != null
+                ? node.networkInterface()
+                : facts.interfaceOf(node.address()).orElseThrow();
+        K3sConfig config = plannedConfig(spec, node).with(FLANNEL_INTERFACE, networkInterface);
+        if (node.role() == NodeRole.SERVER) {
+            config = spec.isAdopted()
+                    ? AdoptedClusterRules.withClusterSettings(context.require(OutputKeys.ADOPTED_SETTINGS), config)
+                    : config.with(ETCD_ARG, EtcdTiming.of(spec, context).arguments());
+        }
+        // The agent token must be the same on all servers (docs/facts.md, k3s: settings).
+        Optional<Secret> agentToken =
+                node.role() == NodeRole.SERVER ? context.find(OutputKeys.AGENT_TOKEN) : Optional.empty();
+        return agentToken.isPresent()
+                ? config.with(AGENT_TOKEN, agentToken.get().revealText())
+                : config;
+    }
+
+    /** Returns the settings that follow from the plan alone, before any node has been probed. */
+    public static K3sConfig plannedConfig(ClusterSpec spec, NodeSpec node) {
+        K3sConfig config = K3sConfig.of(spec.name())
+                .with("node-name", node.name())
+                .with("node-ip", node.address().toString());
+        if (node.role() == NodeRole.SERVER) {
+            config = config.with("tls-san", allSans(spec, node));
+        }
+        if (node.role() == NodeRole.SERVER && !spec.isAdopted()) {
+            config = config.with("disable", List.of("servicelb", "traefik"))
+                    .with(KUBECONFIG_MODE, OWNER_ONLY)
+                    .with(ETCD_ARG, EtcdTiming.planned(spec).arguments());
+        }
+        return config;
+    }
+
+    /**
+     * Returns whether the node initialises, or initialised, the cluster. A first server that comes back without its
+     * data joins the others instead.
+     */
+    private static boolean initializesCluster(ClusterSpec spec, NodeSpec node, StepContext context) {
+        return node.equals(spec.firstServer())
+                && (!context.require(OutputKeys.EXISTING_CLUSTER).initialized()
+                        || context.require(OutputKeys.facts(node.name())).k3s().hasServerData());
+    }
+
+    /**
+     * Returns the keys whose values differ from the desired ones.
+     *
+     * @param member whether the node has joined, in which case keys that matter only for joining are ignored
+     */
+    public static List<String> differences(
+            ClusterSpec spec, NodeSpec node, K3sConfig actual, K3sConfig desired, boolean member) {
+        List<String> keys = new ArrayList<>(actual.differences(minimalConfig(spec, node, desired)));
+        if (member) {
+            keys.removeAll(JOIN_ONLY_KEYS);
+        }
+        return keys;
+    }
+
+    /** Returns the flags that k3s must run with, except those that matter only for joining. */
+    public static K3sFlags requiredFlags(ClusterSpec spec, NodeSpec node, StepContext context) {
+        return K3sFlags.of(minimalConfig(spec, node, of(spec, node, context))).without(UNCOMPARED_KEYS);
+    }
+
+    private static K3sConfig minimalConfig(ClusterSpec spec, NodeSpec node, K3sConfig desired) {
+        return node.role() == NodeRole.SERVER ? desired.with("tls-san", requiredSans(spec, node)) : desired;
+    }
+
+    /**
+     * Returns the TLS SANs that a server needs regardless of later nodes: the VIP, its DNS name and the server's own IP
+     * address.
+     */
+    public static List<String> requiredSans(ClusterSpec spec, NodeSpec node) {
+        List<String> sans = new ArrayList<>(List.of(spec.addresses().vip().toString()));
+        if (spec.apiName() != null) {
+            sans.add(spec.apiName());
+        }
+        sans.add(node.address().toString());
+        return sans;
+    }
+
+    /**
+     * Returns the required SANs plus the other servers, for convenience. Adding a server does not cause drift on the
+     * existing ones.
+     */
+    private static List<String> allSans(ClusterSpec spec, NodeSpec node) {
+        List<String> sans = requiredSans(spec, node);
+        spec.servers().stream()
+                .map(server -> server.address().toString())
+                .filter(address -> !sans.contains(address))
+                .forEach(sans::add);
+        return sans;
+    }
+}

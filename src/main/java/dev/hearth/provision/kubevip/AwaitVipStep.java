@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.kubevip;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.provision.manifest.PodFailure;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Waits until the VIP responds with this cluster's CA and a certificate that has the VIP as a SAN. */
+public final class AwaitVipStep implements Step, ScriptExportable {
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    public AwaitVipStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                StepIds.VIP,
+                "kube-vip",
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(4),
+                        Duration.ofSeconds(8),
+                        "https://" + spec.addresses().vip() + ":6443/ping"),
+                List.of(
+                        spec.isAdopted()
+                                ? Edge.hard(StepIds.CREDENTIALS, "api")
+                                : Edge.hard(StepIds.KUBE_VIP, "objects")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Ipv4 vip = spec.addresses().vip();
+        Optional<LocalNetwork.ApiPingResult> response = ports.network().pingApi(vip, Duration.ofSeconds(2));
+        if (response.isEmpty() || !response.get().pong()) {
+            return diagnoseUnreachable(
+                    vip + " silent"
+                            + leaseHolder(context)
+                                    .map(name -> ", lease " + name)
+                                    .orElse(""),
+                    context);
+        }
+        String expected = caHash(context.require(OutputKeys.TOKEN).revealText());
+        if (!response.get().caSha256().equals(expected)) {
+            return new ProbeResult.Impossible(Problem.blocking(
+                    ProblemCode.VIP_OTHER_CERTIFICATE,
+                    Map.of(
+                            "vip",
+                            vip.toString(),
+                            "found",
+                            shorten(response.get().caSha256()),
+                            "required",
+                            shorten(expected))));
+        }
+        if (!response.get().sans().contains(vip.toString())) {
+            return ProbeResult.needed(
+                    "SAN without " + vip + ": " + response.get().sans());
+        }
+        return new ProbeResult.Satisfied(
+                StepOutputs.of(OutputKeys.VIP, vip),
+                vip + " pong"
+                        + leaseHolder(context).map(name -> " from " + name).orElse(""));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        script.await(
+                "the API answers at the shared address",
+                "kubectl",
+                "--server=" + NodeConfigs.apiUrl(spec),
+                "get",
+                "--raw",
+                "/readyz");
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // Nothing to apply: kube-vip announces the VIP.
+    }
+
+    /** Checks kube-vip's pods, because the VIP is not announced until one of them runs. */
+    private ProbeResult diagnoseUnreachable(String reason, StepContext context)
+            throws ProblemException, InterruptedException {
+        Optional<PodFailure> failure = ApiFailover.call(spec, ports, context, api -> {
+            Optional<LiveObject> kubeVip = api.objects().get(LiveKubeVip.DAEMON_SET);
+            return kubeVip.isPresent() ? PodFailure.of(kubeVip.get(), api.objects()) : Optional.empty();
+        });
+        return failure.<ProbeResult>map(
+                        found -> new ProbeResult.Stalled(reason + ", " + found.summary(), found.problem()))
+                .orElseGet(() -> ProbeResult.needed(reason));
+    }
+
+    private Optional<String> leaseHolder(StepContext context) throws ProblemException, InterruptedException {
+        return ApiFailover.call(
+                spec, ports, context, api -> api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE));
+    }
+
+    /** Returns the hash in {@code K10<hash>::server:<password>}. */
+    private static String caHash(String token) {
+        return token.substring(3, Math.max(3, token.indexOf("::")));
+    }
+
+    private static String shorten(String hash) {
+        return hash.length() > 12 ? hash.substring(0, 12) : hash;
+    }
+}

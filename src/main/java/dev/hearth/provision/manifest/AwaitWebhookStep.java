@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.manifest;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Waits until a component's admission webhook accepts an object. Ready pods do not guarantee that (docs/facts.md,
+ * cert-manager: webhook).
+ */
+public final class AwaitWebhookStep implements Step, ScriptExportable {
+    /**
+     * Errors of a call that is lost in the network. Unlike a refusal while the pod is starting, they do not resolve by
+     * waiting (docs/facts.md, cert-manager: webhook).
+     */
+    private static final Pattern NETWORK_FAILURE =
+            Pattern.compile("deadline exceeded|i/o timeout|no route to host|Client.Timeout");
+
+    private final StepInfo info;
+    private final KubernetesManifest sample;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    /**
+     * Creates the step.
+     *
+     * @param sample a valid object for a server-side dry run; it is never stored
+     */
+    public AwaitWebhookStep(StepInfo info, KubernetesManifest sample, ClusterSpec spec, StepPorts ports) {
+        this.info = info;
+        this.sample = sample;
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        KubernetesApi api = ports.openApiAtVip(spec, context);
+        try {
+            api.objects().dryRunApply(sample);
+            return ProbeResult.satisfied("dry run of " + sample.ref() + " admitted");
+        } catch (ProblemException e) {
+            if (e.problem().code() == ProblemCode.WEBHOOK_SILENT) {
+                return NETWORK_FAILURE.matcher(e.problem().detail()).find()
+                        ? new ProbeResult.Stalled(e.problem().detail(), e.problem())
+                        : ProbeResult.needed(e.problem().detail());
+            }
+            throw e;
+        }
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        script.await("the webhook takes an object", "admitted", script.defineObjects(script.name(), List.of(sample)));
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // Nothing to apply: the component is starting.
+    }
+}

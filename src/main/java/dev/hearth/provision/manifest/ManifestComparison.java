@@ -1,0 +1,212 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.manifest;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.GitOpsLayout;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.port.KubernetesApi.ApplyState;
+import dev.hearth.provision.context.GitOpsRepository;
+import dev.hearth.provision.context.GitOpsRepository.FileState;
+import dev.hearth.provision.step.Parallel;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Compares a component's desired objects with the live ones, and determines whether Hearth, Argo CD or the user is
+ * responsible for each difference.
+ */
+record ManifestComparison(List<Row> rows) {
+    /**
+     * The comparison of one object.
+     *
+     * @param application the Application in its tracking annotation; empty if it has none or nothing differs
+     * @param autoSynced whether that Application syncs automatically; if not, nothing reverts a direct apply
+     * @param fileState the state of its file; Hearth may change an object that no Application tracks
+     */
+    record Row(
+            KubernetesManifest manifest,
+            ApplyState applied,
+            Optional<String> application,
+            boolean autoSynced,
+            FileState fileState) {
+        private GitOpsRepository.TrackedObject toTracked() {
+            return new GitOpsRepository.TrackedObject(application.orElseThrow(), manifest);
+        }
+
+        private boolean isAutoSyncedWith(FileState state) {
+            return autoSynced && fileState == state;
+        }
+
+        private boolean needsDirectApply() {
+            return fileState != FileState.USER_MODIFIED
+                    && (applied == ApplyState.ABSENT
+                            || (!autoSynced
+                                    && (applied == ApplyState.DIFFERENT
+                                            || (applied == ApplyState.FOREIGN && application.isPresent()))));
+        }
+    }
+
+    static ManifestComparison of(List<KubernetesManifest> manifests, KubernetesApi api, GitOpsRepository gitOps)
+            throws ProblemException, InterruptedException {
+        Set<ObjectRef> unchanged = api.findUnchanged(manifests);
+        List<Row> rows = Parallel.map(manifests, manifest -> {
+            ApplyState applied = unchanged.contains(manifest.ref()) ? ApplyState.SAME : api.compare(manifest);
+            boolean differs = applied == ApplyState.DIFFERENT || applied == ApplyState.FOREIGN;
+            return new Row(
+                    manifest,
+                    applied,
+                    differs ? trackingApplication(api, manifest.ref()) : Optional.empty(),
+                    false,
+                    FileState.OUTDATED);
+        });
+        Map<String, Boolean> automatic = new HashMap<>();
+        for (String name :
+                rows.stream().flatMap(row -> row.application().stream()).collect(Collectors.toSet())) {
+            api.objects()
+                    .get(ArgoCdManifests.application(name))
+                    .ifPresent(found -> automatic.put(name, ArgoCdManifests.hasAutoSync(found)));
+        }
+        List<GitOpsRepository.TrackedObject> tracked = rows.stream()
+                .filter(row -> row.application().filter(automatic::containsKey).isPresent())
+                .map(Row::toTracked)
+                .toList();
+        Map<ObjectRef, FileState> files = new HashMap<>(tracked.isEmpty() ? Map.of() : gitOps.statesForUpdate(tracked));
+        findRemovedByUser(
+                        rows.stream()
+                                .filter(row -> row.applied() == ApplyState.ABSENT)
+                                .map(row -> row.manifest().ref())
+                                .toList(),
+                        api,
+                        gitOps)
+                .forEach(ref -> files.put(ref, FileState.USER_MODIFIED));
+        return new ManifestComparison(rows.stream()
+                .map(row -> new Row(
+                        row.manifest(),
+                        row.applied(),
+                        row.application(),
+                        row.application()
+                                .filter(name -> automatic.getOrDefault(name, false))
+                                .isPresent(),
+                        files.getOrDefault(row.manifest().ref(), row.fileState())))
+                .toList());
+    }
+
+    /**
+     * Returns those of the objects that the user removed from Git. If the repository is unreadable, returns none, so
+     * that all missing objects are created: access to the repository may depend on them.
+     */
+    static Set<ObjectRef> findRemovedByUser(List<ObjectRef> objects, KubernetesApi api, GitOpsRepository gitOps)
+            throws ProblemException, InterruptedException {
+        if (objects.isEmpty()
+                || api.objects()
+                        .get(ArgoCdManifests.application(GitOpsLayout.ROOT))
+                        .isEmpty()) {
+            return Set.of();
+        }
+        try {
+            return gitOps.removed(objects);
+        } catch (ProblemException e) {
+            return Set.of();
+        }
+    }
+
+    /** Returns the first object that Hearth did not create and has no permission to take over. */
+    Optional<ObjectRef> findForeign() {
+        return rows.stream()
+                .filter(row ->
+                        row.applied() == ApplyState.FOREIGN && row.application().isEmpty())
+                .map(row -> row.manifest().ref())
+                .findFirst();
+    }
+
+    List<PlannedChange> changes() {
+        List<PlannedChange> changes = new ArrayList<>();
+        for (Row row : rows) {
+            String object = row.manifest().ref().toString();
+            if (row.needsDirectApply()) {
+                changes.add(new PlannedChange(
+                        row.applied() == ApplyState.ABSENT ? PlannedChange.Verb.CREATE : PlannedChange.Verb.CHANGE,
+                        object,
+                        "cluster"));
+            } else if (row.isAutoSyncedWith(FileState.OUTDATED)) {
+                changes.add(new PlannedChange(PlannedChange.Verb.CHANGE, object, "repository"));
+            }
+        }
+        return changes;
+    }
+
+    boolean hasDrift() {
+        return changes().stream().anyMatch(change -> change.verb() == PlannedChange.Verb.CHANGE);
+    }
+
+    /** Returns the manifests to apply directly. */
+    List<KubernetesManifest> toApply() {
+        return rows.stream().filter(Row::needsDirectApply).map(Row::manifest).toList();
+    }
+
+    /** Returns the objects to commit to the repository. */
+    List<GitOpsRepository.TrackedObject> toCommit() {
+        return rows.stream()
+                .filter(row -> row.isAutoSyncedWith(FileState.OUTDATED))
+                .map(Row::toTracked)
+                .toList();
+    }
+
+    /** Returns the objects that are up to date in the repository but not yet in the cluster. */
+    List<GitOpsRepository.TrackedObject> awaitingSync() {
+        return rows.stream()
+                .filter(row -> row.isAutoSyncedWith(FileState.COMMITTED))
+                .map(Row::toTracked)
+                .toList();
+    }
+
+    /**
+     * Returns the objects that match the plan in Git, or are about to, but that Hearth once applied differently. Hearth
+     * still owns some of their fields.
+     */
+    List<KubernetesManifest> coOwned() {
+        return rows.stream()
+                .filter(row -> row.applied() == ApplyState.DIFFERENT
+                        && (row.isAutoSyncedWith(FileState.OUTDATED) || row.isAutoSyncedWith(FileState.COMMITTED)))
+                .map(Row::manifest)
+                .toList();
+    }
+
+    /** Returns the objects that are kept as the user has them in Git. */
+    Set<ObjectRef> userModified() {
+        return rows.stream()
+                .filter(row -> row.fileState() == FileState.USER_MODIFIED)
+                .map(row -> row.manifest().ref())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether an object stays absent because the user removed it from both Git and the cluster. */
+    boolean hasUserRemovals() {
+        return rows.stream()
+                .anyMatch(row -> row.applied() == ApplyState.ABSENT && row.fileState() == FileState.USER_MODIFIED);
+    }
+
+    /** Returns how many objects differ from the plan because the user changed or removed them in Git. */
+    int userModifiedCount() {
+        return (int) rows.stream()
+                .filter(row -> row.fileState() == FileState.USER_MODIFIED)
+                .count();
+    }
+
+    private static Optional<String> trackingApplication(KubernetesApi api, ObjectRef ref)
+            throws ProblemException, InterruptedException {
+        return api.objects()
+                .get(ref)
+                .map(found -> found.stringMap("metadata", "annotations").get(GitOpsLayout.TRACKING_ID_ANNOTATION))
+                .map(id -> id.substring(0, Math.max(0, id.indexOf(':'))));
+    }
+}

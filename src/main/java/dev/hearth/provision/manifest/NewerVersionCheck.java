@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.manifest;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.ImageName;
+import dev.hearth.manifest.WorkloadImages;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.GitOpsRepository;
+import dev.hearth.provision.step.Parallel;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Detects a component that another computer has upgraded. This computer still has the older versions and must not
+ * downgrade it.
+ */
+public final class NewerVersionCheck {
+    private NewerVersionCheck() {}
+
+    private record ImagePair(ImageName planned, ImageName running) {}
+
+    /**
+     * Returns the running and planned versions as evidence. Returns empty if the running version is not newer, or is
+     * newer only through the user's change in Git, in which case everything else still follows the plan.
+     */
+    public static Optional<String> findNewer(
+            Collection<KubernetesManifest> planned, KubernetesApi api, GitOpsRepository gitOps)
+            throws ProblemException, InterruptedException {
+        List<KubernetesManifest> workloads = planned.stream()
+                .filter(manifest ->
+                        WorkloadImages.WORKLOAD_KINDS.contains(manifest.ref().kind()))
+                .toList();
+        if (compareVersions(workloads, api).isEmpty()) {
+            return Optional.empty();
+        }
+        Set<ObjectRef> userModified =
+                ManifestComparison.of(workloads, api, gitOps).userModified();
+        return compareVersions(
+                workloads.stream()
+                        .filter(manifest -> !userModified.contains(manifest.ref()))
+                        .toList(),
+                api);
+    }
+
+    /**
+     * Takes the tag that most of a component's images have as its version, because a supporting image, such as Argo
+     * CD's Redis, may be upgraded on its own.
+     */
+    private static Optional<String> compareVersions(List<KubernetesManifest> workloads, KubernetesApi api)
+            throws ProblemException, InterruptedException {
+        List<ImagePair> pairs = Parallel.map(workloads, manifest -> {
+                    Set<String> running = api.objects()
+                            .get(manifest.ref())
+                            .map(WorkloadImages::imagesOf)
+                            .orElse(Set.of());
+                    return running.isEmpty()
+                            ? List.<ImagePair>of()
+                            : pairs(
+                                    WorkloadImages.imagesOf(
+                                            new LiveObject(manifest.ref(), YamlDocuments.mutableContent(manifest))),
+                                    running);
+                })
+                .stream()
+                .flatMap(List::stream)
+                .toList();
+        List<String> tags =
+                pairs.stream().map(pair -> pair.planned().reference()).sorted().toList();
+        Optional<String> version = tags.stream().max(Comparator.comparingInt(tag -> Collections.frequency(tags, tag)));
+        return pairs.stream()
+                .filter(pair ->
+                        version.filter(pair.planned().reference()::equals).isPresent()
+                                && pair.running().isNewerThan(pair.planned()))
+                .findFirst()
+                .map(pair -> "runs " + pair.running().reference() + ", planned "
+                        + pair.planned().reference());
+    }
+
+    private static List<ImagePair> pairs(Set<String> planned, Set<String> running) {
+        return planned.stream()
+                .map(ImageName::of)
+                .flatMap(desired -> running.stream()
+                        .map(ImageName::of)
+                        .filter(desired::hasSameRepository)
+                        .map(found -> new ImagePair(desired, found)))
+                .toList();
+    }
+}

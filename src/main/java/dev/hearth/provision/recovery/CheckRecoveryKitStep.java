@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.recovery;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.RecoveryStorage;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import dev.hearth.sealing.SealingKey;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Checks whether a copy of a recovery kit could restore this cluster. Read-only. */
+final class CheckRecoveryKitStep implements Step {
+    private final Path file;
+    private final SecretRef passphrase;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+    private final RecoveryStorage storage;
+
+    CheckRecoveryKitStep(Path file, SecretRef passphrase, ClusterSpec spec, StepPorts ports, RecoveryStorage storage) {
+        this.file = file;
+        this.passphrase = passphrase;
+        this.spec = spec;
+        this.ports = ports;
+        this.storage = storage;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                RecoverySteps.CHECK,
+                "recovery",
+                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(3), file.toString()),
+                List.of(Edge.hard(StepIds.ACCESS, "keys")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        OpenedRecoveryKit kit = OpenedRecoveryKit.open(file, passphrase, storage)
+                .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_MISSING, Map.of("path", file.toString()))
+                        .asException());
+        List<SealingKey> kitKeys = kit.sealingKeys();
+        if (!kit.belongsTo(context.require(OutputKeys.TOKEN))) {
+            return new ProbeResult.Impossible(
+                    Problem.blocking(ProblemCode.KIT_OF_OTHER_CLUSTER, Map.of("path", file.toString())));
+        }
+        return ApiFailover.call(spec, ports, context, api -> compare(kit, kitKeys, api, context));
+    }
+
+    private ProbeResult compare(OpenedRecoveryKit kit, List<SealingKey> kitKeys, KubernetesApi api, StepContext context)
+            throws ProblemException, InterruptedException {
+        List<SealingKey> clusterKeys = SealingKeyParser.parse(RecoveryKitContents.sealingKeySecrets(api));
+        long covered = clusterKeys.stream()
+                .map(SealingKey::certificate)
+                .filter(certificate -> WriteRecoveryKitStep.canUnseal(kitKeys, certificate))
+                .count();
+        List<String> stale = new ArrayList<>();
+        if (covered < clusterKeys.size()) {
+            stale.add("sealing keys " + covered + "/" + clusterKeys.size());
+        }
+        if (kit.file(OpenedRecoveryKit.TOKEN)
+                .filter(context.require(OutputKeys.TOKEN)::equals)
+                .isEmpty()) {
+            stale.add(OpenedRecoveryKit.TOKEN);
+        }
+        if (!kit.manifests(OpenedRecoveryKit.ISSUERS)
+                .containsAll(RecoveryKitContents.issuerSecrets(api).stream()
+                        .map(RecoveryKitContents::toPortableManifest)
+                        .toList())) {
+            stale.add(OpenedRecoveryKit.ISSUERS);
+        }
+        Optional<Secret> plan = RecoveryKitContents.readPlan(storage.folder());
+        if (plan.isPresent()
+                && !plan.map(RecoveryKitContents::significantSettings)
+                        .equals(kit.file(OpenedRecoveryKit.PLAN).map(RecoveryKitContents::significantSettings))) {
+            stale.add(OpenedRecoveryKit.PLAN);
+        }
+        return stale.isEmpty()
+                ? ProbeResult.satisfied(
+                        covered + "/" + clusterKeys.size() + " sealing keys open a test value, server token")
+                : new ProbeResult.Impossible(Problem.blocking(
+                        ProblemCode.KIT_STALE, Map.of("path", file.toString(), "found", String.join(", ", stale))));
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The check is read-only.
+    }
+}

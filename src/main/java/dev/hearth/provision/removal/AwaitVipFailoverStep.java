@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+
+/** Waits until the API server is reachable at the VIP, which moves when its holder is removed. */
+final class AwaitVipFailoverStep implements Step {
+    private final ClusterSpec remaining;
+    private final NodeSpec departing;
+    private final StepPorts ports;
+
+    AwaitVipFailoverStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports) {
+        this.remaining = remaining;
+        this.departing = departing;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                RemovalStepIds.VIP_FAILOVER,
+                "kube-vip",
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(5),
+                        "https://" + remaining.addresses().vip() + ":6443/ping"),
+                List.of(Edge.hard(RemovalStepIds.stop(departing), "halted")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Ipv4 vip = remaining.addresses().vip();
+        String holder = ApiFailover.call(
+                        remaining,
+                        ports,
+                        context,
+                        api -> api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE))
+                .orElse("?");
+        boolean reachable = ports.network()
+                .pingApi(vip, Duration.ofSeconds(2))
+                .filter(LocalNetwork.ApiPingResult::pong)
+                .isPresent();
+        return reachable
+                ? ProbeResult.satisfied(vip + " pong from " + holder)
+                : ProbeResult.needed(vip + " silent, lease " + holder);
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // Nothing to apply: kube-vip moves the VIP.
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.LocalVolume;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.provision.cluster.NodeVolumes;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Rejects a removal that would lose volumes, unless the user has accepted that. A failure to list the volumes is never
+ * treated as having none.
+ */
+final class CheckLocalVolumesStep implements Step {
+    private final ClusterSpec remaining;
+    private final NodeRemoval removal;
+    private final StepPorts ports;
+
+    CheckLocalVolumesStep(ClusterSpec remaining, NodeRemoval removal, StepPorts ports) {
+        this.remaining = remaining;
+        this.removal = removal;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        NodeSpec departing = removal.node();
+        return StepInfos.onNodeWithoutLock(
+                RemovalStepIds.volumes(departing),
+                RemovalStepIds.COMPONENT,
+                departing,
+                RetryPolicy.pollUntil(Duration.ofSeconds(30), Duration.ofSeconds(1), "PersistentVolume"),
+                Edge.hard(RemovalStepIds.inspect(departing), "facts"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        String node = removal.node().name();
+        List<LocalVolume> volumes =
+                ApiFailover.call(remaining, ports, context, api -> NodeVolumes.of(node, api.objects()));
+        if (volumes.isEmpty()) {
+            return ProbeResult.satisfied("PersistentVolumes on " + node + ": none");
+        }
+        String description = volumes.stream().map(LocalVolume::toString).collect(Collectors.joining("; "));
+        if (removal.acceptedRisks().volumeLoss()) {
+            return ProbeResult.satisfied("lost with " + node + ": " + description);
+        }
+        boolean reachable = context.find(OutputKeys.facts(node)).isPresent();
+        return new ProbeResult.Impossible(Problem.blocking(
+                        reachable ? ProblemCode.REMOVAL_DELETES_VOLUMES : ProblemCode.REMOVAL_LOSES_VOLUMES,
+                        Map.of("node", node, "volumes", description))
+                .withDetail(volumes.stream()
+                        .map(each -> "PersistentVolume " + each.name() + ": " + each.path())
+                        .collect(Collectors.joining("\n"))));
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The check is read-only.
+    }
+}

@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.provision.context.ClusterMembers;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Counts the servers that are really up and rejects a removal that would lose quorum. A removal that only reduces fault
+ * tolerance must be accepted by the user.
+ */
+final class CheckQuorumStep implements Step {
+    private final ClusterSpec remaining;
+    private final NodeRemoval removal;
+    private final StepPorts ports;
+
+    CheckQuorumStep(ClusterSpec remaining, NodeRemoval removal, StepPorts ports) {
+        this.remaining = remaining;
+        this.removal = removal;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                RemovalStepIds.QUORUM,
+                RemovalStepIds.COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofSeconds(30), Duration.ofSeconds(1), "EtcdIsVoter"),
+                List.of(Edge.hard(RemovalStepIds.inspect(removal.node()), "facts")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        ClusterMembers members = ClusterMembers.of(remaining, removal.node(), ports, context);
+        String voterSummary = members.remainingHealthyVoters() + " of "
+                + members.quorumAfterRemoval().servers() + " voters";
+        if (members.findTarget().isEmpty() || members.currentQuorum().equals(members.quorumAfterRemoval())) {
+            return satisfied(members, voterSummary);
+        }
+        String node = removal.node().name();
+        if (members.quorumAfterRemoval().servers() == 0) {
+            return new ProbeResult.Impossible(Problem.blocking(ProblemCode.LAST_SERVER, Map.of("node", node)));
+        }
+        int toleranceBefore = members.currentQuorum().remainingFaultTolerance(members.healthyVoters());
+        int toleranceAfter = members.quorumAfterRemoval().remainingFaultTolerance(members.remainingHealthyVoters());
+        if (toleranceAfter < 0) {
+            return new ProbeResult.Impossible(Problem.blocking(
+                    ProblemCode.REMOVAL_LOSES_QUORUM,
+                    Map.of(
+                            "node",
+                            node,
+                            "members",
+                            String.valueOf(members.quorumAfterRemoval().servers()),
+                            "up",
+                            String.valueOf(members.remainingHealthyVoters()),
+                            "majority",
+                            String.valueOf(members.quorumAfterRemoval().majority()))));
+        }
+        if (toleranceAfter < toleranceBefore && !removal.acceptedRisks().reducedFaultTolerance()) {
+            return new ProbeResult.Impossible(Problem.blocking(
+                    ProblemCode.REMOVAL_WORSENS_QUORUM,
+                    Map.of(
+                            "node",
+                            node,
+                            "before",
+                            String.valueOf(toleranceBefore),
+                            "after",
+                            String.valueOf(toleranceAfter))));
+        }
+        return satisfied(members, voterSummary + ", " + toleranceAfter + " may fail");
+    }
+
+    private static ProbeResult satisfied(ClusterMembers members, String evidence) {
+        return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.MEMBERS_BEFORE, members), evidence);
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The check is read-only.
+    }
+}

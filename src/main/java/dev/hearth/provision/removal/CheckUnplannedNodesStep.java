@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.provision.cluster.UnplannedNodes;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Checks whether the cluster has nodes that are not in this plan, such as ones added from another computer. They would
+ * keep k3s and its data without a cluster. An unreachable cluster, such as a half-uninstalled one, does not block the
+ * run.
+ */
+final class CheckUnplannedNodesStep implements Step {
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    CheckUnplannedNodesStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                RemovalStepIds.UNPLANNED_NODES,
+                RemovalStepIds.COMPONENT,
+                RetryPolicy.immediate("Node"),
+                spec.servers().stream()
+                        .map(node -> Edge.ordering(StepIds.facts(node), "facts"))
+                        .toList());
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws InterruptedException {
+        Optional<List<KubernetesNode>> found = Optional.empty();
+        try {
+            found = UnplannedNodes.listClusterNodes(spec, ports, context);
+        } catch (ProblemException e) {
+            context.log(String.valueOf(e.getMessage()));
+        }
+        return found.map(nodes -> UnplannedNodes.findProblem(nodes, spec.nodes())
+                        .<ProbeResult>map(ProbeResult.Impossible::new)
+                        .orElseGet(() -> ProbeResult.satisfied(nodes.size() + " nodes, all in the plan")))
+                .orElseGet(() -> ProbeResult.satisfied("no server says which nodes there are: not known beside "
+                        + spec.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "))));
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The check is read-only.
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.provision.step.StepInfos;
+import java.util.List;
+
+/** Deletes the local state that marks the cluster as existing, once k3s is gone from all nodes. */
+final class ClearLocalStateStep implements Step {
+    private final List<Edge> edges;
+    private final LocalClusterState localState;
+
+    ClearLocalStateStep(List<Edge> edges, LocalClusterState localState) {
+        this.edges = List.copyOf(edges);
+        this.localState = localState;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(RemovalStepIds.LOCAL_STATE, "finish", RetryPolicy.immediate("desktop"), edges);
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException {
+        List<String> remaining = localState.remaining();
+        return remaining.isEmpty()
+                ? ProbeResult.satisfied("desktop: none")
+                : new ProbeResult.Needed(
+                        String.join(", ", remaining),
+                        remaining.stream()
+                                .map(each -> new PlannedChange(PlannedChange.Verb.REMOVE, each, "desktop"))
+                                .toList());
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException {
+        localState.clear();
+    }
+}

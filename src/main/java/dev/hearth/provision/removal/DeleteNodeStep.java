@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepLock;
+import dev.hearth.provision.cluster.NodeObjects;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.ClusterMembers;
+import dev.hearth.provision.context.StepPorts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Deletes the Node. Its k3s finalizer removes the etcd member first, so a deleted Node implies a removed member. The
+ * node password is deleted too, or the next host with that name would be rejected (docs/facts.md, k3s: joining).
+ */
+final class DeleteNodeStep implements Step {
+    private final ClusterSpec remaining;
+    private final NodeSpec departing;
+    private final StepPorts ports;
+
+    DeleteNodeStep(ClusterSpec remaining, NodeSpec departing, StepPorts ports) {
+        this.remaining = remaining;
+        this.departing = departing;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        // Without a VIP there is no failover to wait for.
+        Edge prerequisite = remaining.apiNode().isPresent()
+                ? Edge.hard(RemovalStepIds.stop(departing), "member")
+                : Edge.hard(RemovalStepIds.VIP_FAILOVER, "vip");
+        return new StepInfo(
+                RemovalStepIds.DELETE_NODE,
+                RemovalStepIds.COMPONENT,
+                null,
+                List.of(prerequisite),
+                Set.of(StepLock.CLUSTER_MEMBERSHIP),
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(3),
+                        Duration.ofSeconds(5),
+                        NodeObjects.node(departing).toString()));
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(
+                new PlannedChange(
+                        PlannedChange.Verb.REMOVE, NodeObjects.node(departing).toString(), "cluster"),
+                new PlannedChange(
+                        PlannedChange.Verb.REMOVE,
+                        NodeObjects.password(departing).toString(),
+                        "cluster"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        ClusterMembers members = ClusterMembers.of(remaining, departing, ports, context);
+        Optional<KubernetesNode> existing = members.findTarget();
+        if (existing.isPresent()) {
+            return new ProbeResult.Needed(
+                    NodeObjects.node(departing) + " Ready="
+                            + existing.get().conditions().getOrDefault("Ready", "-") + " EtcdIsVoter="
+                            + existing.get().conditions().getOrDefault("EtcdIsVoter", "-"),
+                    plannedChanges());
+        }
+        if (ApiFailover.call(remaining, ports, context, api -> api.objects().get(NodeObjects.password(departing)))
+                .isPresent()) {
+            return ProbeResult.needed(
+                    NodeObjects.password(departing).toString(),
+                    new PlannedChange(
+                            PlannedChange.Verb.REMOVE,
+                            NodeObjects.password(departing).toString(),
+                            "cluster"));
+        }
+        return ProbeResult.satisfied(NodeObjects.node(departing) + " absent, " + members.remainingHealthyVoters()
+                + " of " + members.quorumAfterRemoval().servers() + " voters");
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        for (ObjectRef each : List.of(NodeObjects.node(departing), NodeObjects.password(departing))) {
+            context.log("delete " + each);
+            ApiFailover.call(remaining, ports, context, api -> {
+                api.objects().delete(each);
+                return each;
+            });
+        }
+    }
+}

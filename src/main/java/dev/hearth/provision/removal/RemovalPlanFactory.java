@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.LocalVolume;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.provision.cluster.AccessClusterStep;
+import dev.hearth.provision.cluster.NodeVolumes;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.health.LocalKubeconfig;
+import dev.hearth.provision.k3s.ControlPlaneSteps;
+import dev.hearth.provision.step.StepIds;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Creates the plans that remove nodes. They run on the same engine, so an interrupted removal resumes when it is run
+ * again.
+ */
+public final class RemovalPlanFactory {
+    private RemovalPlanFactory() {}
+
+    /**
+     * Returns a plan that removes one node and keeps the cluster healthy.
+     *
+     * @param spec the cluster, including the departing node and at least one other server
+     */
+    public static Plan removeNodePlan(ClusterSpec spec, NodeRemoval removal, StepPorts ports) {
+        NodeSpec departing = removal.node();
+        ClusterSpec remaining = spec.withoutNode(departing);
+        List<Step> steps = new ArrayList<>();
+        remaining.servers().forEach(node -> steps.addAll(ControlPlaneSteps.gatherFacts(remaining, node, ports)));
+        steps.add(new AccessClusterStep(remaining, spec, ports));
+        steps.add(new InspectDepartingNodeStep(remaining, departing, ports));
+        steps.add(new CheckQuorumStep(remaining, removal, ports));
+        steps.add(new CheckLocalVolumesStep(remaining, removal, ports));
+        steps.add(new DrainNodeStep(remaining, departing, ports));
+        steps.add(new StopDepartingNodeStep(remaining, departing, ports));
+        if (remaining.apiNode().isEmpty()) {
+            steps.add(new AwaitVipFailoverStep(remaining, departing, ports));
+        }
+        steps.add(new DeleteNodeStep(remaining, departing, ports));
+        steps.add(new UninstallK3sStep(
+                remaining, departing, List.of(Edge.hard(RemovalStepIds.DELETE_NODE, "member")), ports));
+        steps.add(new RemoveFirewallRulesStep(remaining, departing, ports));
+        steps.add(ControlPlaneSteps.verify(
+                remaining,
+                List.of(
+                        Edge.hard(RemovalStepIds.DELETE_NODE, "member"),
+                        Edge.ordering(RemovalStepIds.uninstall(departing), "cleaned")),
+                ports));
+        steps.add(new UpdatePlanFileStep(departing, removal.inventory()));
+        return Plan.of(steps, true);
+    }
+
+    /**
+     * Returns the volumes that would be lost with a node. This informs the user's decision; the removal checks again.
+     *
+     * @throws ProblemException as {@link LocalKubeconfig#loadOrFetch} and {@link dev.hearth.port.KubernetesApi}, in
+     *     which case it is unknown whether there are any
+     */
+    public static List<LocalVolume> findLocalVolumes(ClusterSpec spec, NodeSpec departing, StepPorts ports, Instant now)
+            throws ProblemException, InterruptedException {
+        return ApiFailover.call(
+                spec,
+                ports,
+                LocalKubeconfig.loadOrFetch(spec, ports, now),
+                api -> NodeVolumes.of(departing.name(), api.objects()));
+    }
+
+    /**
+     * Returns a plan that uninstalls k3s from all nodes, agents first. A node that turns out to be unreachable does not
+     * block the others.
+     */
+    public static Plan uninstallPlan(ClusterSpec spec, LocalClusterState localState, StepPorts ports) {
+        List<Step> steps = new ArrayList<>(List.of(new CheckUnplannedNodesStep(spec, ports)));
+        for (NodeSpec node : spec.nodes()) {
+            steps.addAll(ControlPlaneSteps.gatherFactsForUninstall(spec, node, ports));
+            List<Edge> edges = new ArrayList<>(List.of(
+                    Edge.hard(StepIds.facts(node), "facts"), Edge.hard(RemovalStepIds.UNPLANNED_NODES, "others")));
+            if (node.role() == NodeRole.SERVER) {
+                spec.agents()
+                        .forEach(agent -> edges.add(Edge.ordering(RemovalStepIds.uninstall(agent), "agents-first")));
+            }
+            steps.add(new UninstallK3sStep(spec, node, edges, ports));
+        }
+        steps.add(new ClearLocalStateStep(
+                spec.nodes().stream()
+                        .map(node -> Edge.hard(RemovalStepIds.uninstall(node), "gone"))
+                        .toList(),
+                localState));
+        return Plan.of(steps, true);
+    }
+}

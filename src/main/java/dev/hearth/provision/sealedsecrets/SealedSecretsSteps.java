@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.sealedsecrets;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.SealedSecretSpec;
+import dev.hearth.manifest.SealedSecretsManifests;
+import dev.hearth.provision.context.PlatformOutputKeys;
+import dev.hearth.provision.context.RecoveryStorage;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.manifest.UpstreamManifests;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+
+/** Creates the steps that install Sealed Secrets and verify that its controller decrypts a locally sealed value. */
+public final class SealedSecretsSteps {
+    private static final String COMPONENT = "sealed-secrets";
+
+    private SealedSecretsSteps() {}
+
+    /**
+     * Returns the steps.
+     *
+     * @param after the last step of the preceding component in the recommended order
+     */
+    public static List<Step> steps(
+            ClusterSpec spec,
+            PlatformSpec platform,
+            Releases releases,
+            StepId after,
+            StepPorts ports,
+            RecoveryStorage storage) {
+        UpstreamManifests upstream = new UpstreamManifests(
+                ports.artifacts(), releases.component(COMPONENT).file("manifest"));
+        StepInfo key = StepInfos.onCluster(
+                PlatformStepIds.SEALING_KEY,
+                COMPONENT,
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(6), Duration.ofSeconds(5), "Secret " + SealedSecretsManifests.KEY_SELECTOR),
+                List.of(Edge.hard(StepIds.api(spec), "api"), Edge.recommended(after, "order")));
+        StepInfo install = StepInfos.onCluster(
+                PlatformStepIds.SEALED_SECRETS,
+                COMPONENT,
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(6),
+                        Duration.ofSeconds(12),
+                        "Deployment kube-system/sealed-secrets-controller"),
+                List.of(
+                        Edge.hard(PlatformStepIds.SEALING_KEY, "own-key"),
+                        Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest")));
+        StepInfo unsealCheck = StepInfos.onCluster(
+                PlatformStepIds.UNSEAL_CHECK,
+                COMPONENT,
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(2), Duration.ofSeconds(2), "SealedSecret kube-system/hearth-unseal-proof"),
+                List.of(Edge.hard(PlatformStepIds.SEALED_SECRETS, "controller")));
+        return List.of(
+                new InstallSealingKeyStep(key, spec, platform.recovery(), ports, storage, InstantSource.system()),
+                new ApplyManifestsStep(
+                        install,
+                        context -> upstream.manifests("", files -> SealedSecretsManifests.install(files.getFirst())),
+                        spec,
+                        ports),
+                SecretSealing.step(unsealCheck, SealedSecretsSteps::testSecret, spec, ports));
+    }
+
+    /**
+     * Returns the test SealedSecret. It stays in the cluster, so that every probe and every controller start checks
+     * that values sealed with the newest key can be decrypted. It contains that key's public fingerprint, so a renewed
+     * key is verified again.
+     */
+    private static SealedSecretSpec testSecret(StepContext context) {
+        String fingerprint = context.require(PlatformOutputKeys.SEALING_KEYS)
+                .newest()
+                .certificate()
+                .fingerprint();
+        return SealedSecretSpec.strict(
+                SealedSecretsManifests.NAMESPACE, "hearth-unseal-proof", Map.of("fingerprint", Secret.of(fingerprint)));
+    }
+}

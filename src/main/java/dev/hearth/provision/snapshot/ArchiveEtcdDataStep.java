@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.EtcdSnapshotCommands;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.RestoreMarker;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.step.StepInfos;
+import java.util.List;
+
+/**
+ * Moves the etcd data aside on a server that will join the restored one. With that data, it would still be a member of
+ * the old cluster.
+ */
+final class ArchiveEtcdDataStep implements Step {
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final StepPorts ports;
+
+    ArchiveEtcdDataStep(ClusterSpec spec, NodeSpec node, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onNode(
+                SnapshotStepIds.archiveData(node),
+                SnapshotStepIds.COMPONENT,
+                node,
+                RetryPolicy.immediate(K3sPaths.RESTORE_MARKER),
+                Edge.hard(SnapshotStepIds.RESET, "reset"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        if (node.equals(context.require(SnapshotStepIds.SOURCE))) {
+            return ProbeResult.satisfied("has the snapshot");
+        }
+        return FindSnapshotStep.hasNeverRunK3s(node, context)
+                        || RestoreMarker.readFrom(ports.shell(node))
+                                .filter(context.require(SnapshotStepIds.MARKER).cleared()::equals)
+                                .isPresent()
+                ? ProbeResult.satisfied("without old data")
+                : new ProbeResult.Needed(
+                        "has its old data",
+                        List.of(new PlannedChange(
+                                PlannedChange.Verb.CHANGE,
+                                "/var/lib/rancher/k3s/server/db/etcd put aside",
+                                node.name())));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        NodeClient shell = ports.shell(node);
+        RestoreConfigs.writeJoining(spec, node, shell, context);
+        shell.runChecked(EtcdSnapshotCommands.clearEtcdData(
+                context.require(SnapshotStepIds.MARKER).cleared().text()));
+    }
+}

@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.RestoreMarker;
+import dev.hearth.provision.cluster.UnplannedNodes;
+import dev.hearth.provision.context.ClusterMembers;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks whether the cluster has servers that are not in this plan. They would not be stopped, and with their old data
+ * they would form a second cluster at the same VIP. The restore continues if the cluster is unreachable, which is a
+ * common reason for restoring.
+ */
+final class CheckUnplannedServersStep implements Step {
+    /**
+     * Time for etcd to elect a leader and for the VIP to move, if enough servers are up. It takes 20 to 29 s on slow
+     * disks.
+     */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
+
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    CheckUnplannedServersStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                SnapshotStepIds.CHECK_UNPLANNED,
+                SnapshotStepIds.COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(1), "Node"),
+                spec.servers().stream()
+                        .map(server -> Edge.ordering(StepIds.facts(server), "facts"))
+                        .toList());
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Optional<NodeSpec> restored = spec.servers().stream()
+                .filter(server -> isRestored(server, context))
+                .findFirst();
+        if (restored.isPresent()) {
+            return ProbeResult.satisfied("asked before; the Nodes are the snapshot's now, on "
+                    + restored.get().name());
+        }
+        Optional<List<KubernetesNode>> found = UnplannedNodes.listClusterNodes(spec, ports, context)
+                .map(nodes -> nodes.stream().filter(ClusterMembers::hasEtcdRole).toList());
+        if (found.isEmpty()) {
+            return context.wasApplied()
+                    ? ProbeResult.satisfied("no server says which others there are")
+                    : ProbeResult.needed("no answer yet");
+        }
+        return UnplannedNodes.findProblem(found.get(), spec.servers())
+                .<ProbeResult>map(ProbeResult.Impossible::new)
+                .orElseGet(() -> ProbeResult.satisfied(found.get().size() + " servers, all in the plan"));
+    }
+
+    private static boolean isRestored(NodeSpec server, StepContext context) {
+        return context.find(OutputKeys.facts(server.name()))
+                .flatMap(facts -> facts.k3s().restore())
+                .filter(RestoreMarker::isRestored)
+                .isPresent();
+    }
+
+    /**
+     * Waits for an election. One failed request may coincide with the loss of a leader, so the second probe decides.
+     */
+    @Override
+    public void apply(StepContext context) throws InterruptedException {
+        context.sleep(ELECTION_TIMEOUT);
+    }
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.node.RestoreMarker;
+import dev.hearth.provision.cluster.FinishedRestore;
+import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.context.ClusterMembers;
+import dev.hearth.provision.context.ExistingCluster;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.AdoptedClusterRules;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the server that has the snapshot on its disk, or that has already been restored from it.
+ *
+ * <p>All planned servers must be reachable, because one that came back later with its old data would form a second
+ * cluster. A server without k3s is skipped: to the cluster it is a different host, and a repair makes it replace the
+ * old one.
+ */
+final class FindSnapshotStep implements Step {
+    private static final int MAX_LISTED = 5;
+    private final ClusterSpec spec;
+    private final String name;
+    private final StepPorts ports;
+
+    FindSnapshotStep(ClusterSpec spec, String name, StepPorts ports) {
+        this.spec = spec;
+        this.name = name;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                SnapshotStepIds.FIND,
+                SnapshotStepIds.COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofSeconds(30), Duration.ofSeconds(1), K3sPaths.SNAPSHOTS),
+                spec.servers().stream()
+                        .map(server -> Edge.ordering(StepIds.facts(server), "facts"))
+                        .toList());
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        String unreachable = spec.servers().stream()
+                .map(NodeSpec::name)
+                .filter(server -> context.find(OutputKeys.facts(server)).isEmpty())
+                .collect(Collectors.joining(", "));
+        if (!unreachable.isEmpty()) {
+            return new ProbeResult.Impossible(
+                    Problem.blocking(ProblemCode.SNAPSHOT_SERVERS_AWAY, Map.of("nodes", unreachable)));
+        }
+        List<NodeSpec> staleMarkers = FinishedRestore.serversWithStaleMarker(spec, context);
+        if (!staleMarkers.isEmpty() && !context.wasApplied()) {
+            return FinishedRestore.staleMarkerDrift(staleMarkers);
+        }
+        Optional<NodeSpec> source = Optional.empty();
+        Optional<RestoreMarker> marker = Optional.empty();
+        List<String> available = new ArrayList<>();
+        List<NodeSpec> withoutK3s = spec.servers().stream()
+                .filter(server -> hasNeverRunK3s(server, context))
+                .toList();
+        List<NodeSpec> members = spec.servers().stream()
+                .filter(each -> !withoutK3s.contains(each))
+                .toList();
+        Optional<Problem> undeclaredAdoption = AdoptedClusterRules.findUndeclaredAdoption(spec, members, ports);
+        if (undeclaredAdoption.isPresent()) {
+            return new ProbeResult.Impossible(undeclaredAdoption.get());
+        }
+        for (NodeSpec server : members) {
+            NodeClient shell = ports.shell(server);
+            List<EtcdSnapshot> snapshots = shell.listSnapshots();
+            available.addAll(snapshots.reversed().stream()
+                    .filter(each -> each.origin() != EtcdSnapshot.Origin.NOW)
+                    .map(EtcdSnapshot::name)
+                    .toList());
+            boolean listed = snapshots.stream().map(EtcdSnapshot::name).anyMatch(name::equals);
+            Optional<RestoreMarker> serverMarker =
+                    RestoreMarker.readFrom(shell).filter(each -> each.snapshot().equals(name) && !each.isCleared());
+            if (listed
+                    && serverMarker.isPresent()
+                    && serverMarker.get().isRestored()
+                    && wasStoppedByAnotherRestore(serverMarker.get(), context)) {
+                serverMarker = Optional.empty();
+            }
+            boolean restored = serverMarker.filter(RestoreMarker::isRestored).isPresent();
+            if (restored || (source.isEmpty() && listed)) {
+                source = Optional.of(server);
+                marker = serverMarker;
+            }
+            if (restored) {
+                break;
+            }
+        }
+        if (source.isEmpty()) {
+            return new ProbeResult.Impossible(Problem.blocking(
+                    ProblemCode.SNAPSHOT_NOT_FOUND,
+                    Map.of(
+                            "name",
+                            name,
+                            "found",
+                            available.isEmpty()
+                                    ? "-"
+                                    : String.join(
+                                            ", ", available.subList(0, Math.min(MAX_LISTED, available.size()))))));
+        }
+        NodeSpec server = source.get();
+        // k3s may still be resetting and will then write the marker that it was given.
+        RestoreMarker effectiveMarker = marker.orElseGet(() -> RestoreMarker.start(name, context.now()));
+        Optional<StepOutputs> tokens = K3sTokens.readAll(ports.shell(server));
+        return tokens.<ProbeResult>map(outputs -> new ProbeResult.Satisfied(
+                        outputs.with(SnapshotStepIds.SOURCE, server)
+                                .with(SnapshotStepIds.MARKER, effectiveMarker)
+                                .with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(server, true))
+                                .with(OutputKeys.MEMBERS_BEFORE, ClusterMembers.absent(withoutK3s)),
+                        name + " on " + server.name()))
+                .orElseGet(() -> ProbeResult.needed(K3sPaths.TOKEN + " absent on " + server.name()));
+    }
+
+    /**
+     * Returns whether another restore has stopped servers that this one had started. Each alone lacks the quorum of
+     * those that had joined, so the restore starts over. A server is enabled before it starts. One that was reset but
+     * not yet started looks the same and is reset again.
+     */
+    private boolean wasStoppedByAnotherRestore(RestoreMarker marker, StepContext context)
+            throws ProblemException, InterruptedException {
+        for (NodeSpec server : spec.servers()) {
+            NodeFacts.ExistingK3s k3s =
+                    context.require(OutputKeys.facts(server.name())).k3s();
+            boolean finished = k3s.etcdMember()
+                    && k3s.restore()
+                            .filter(List.of(marker.restored(), marker.cleared())::contains)
+                            .isPresent();
+            if (finished && !ports.shell(server).unitState(K3sPaths.SERVER_UNIT).enabled()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether k3s has never run on the node. */
+    static boolean hasNeverRunK3s(NodeSpec node, StepContext context) {
+        return context.require(OutputKeys.facts(node.name()))
+                .k3s()
+                .caFingerprint()
+                .isEmpty();
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        FinishedRestore.removeMarkers(FinishedRestore.serversWithStaleMarker(spec, context), ports);
+    }
+}

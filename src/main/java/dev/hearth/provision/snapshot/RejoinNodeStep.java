@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.EtcdSnapshotCommands;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.K3sRestart;
+import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.step.StepIds;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Starts k3s on a server without data and waits until it is a full member of the restored cluster; the restored server
+ * already is one. Agents kept running, but the snapshot may predate their joining.
+ */
+final class RejoinNodeStep implements Step {
+    private final ClusterSpec spec;
+    private final NodeSpec node;
+    private final StepId previousStep;
+    private final StepPorts ports;
+    private final K3sRestart service;
+
+    /**
+     * Creates the step.
+     *
+     * @param previousStep the step that must finish first, because etcd allows only one learner
+     */
+    RejoinNodeStep(ClusterSpec spec, NodeSpec node, StepId previousStep, StepPorts ports) {
+        this.spec = spec;
+        this.node = node;
+        this.previousStep = previousStep;
+        this.ports = ports;
+        this.service = new K3sRestart(spec, node, ports);
+    }
+
+    @Override
+    public StepInfo info() {
+        List<Edge> edges = node.role() == NodeRole.SERVER
+                ? List.of(Edge.hard(previousStep, "learner"))
+                : List.of(Edge.hard(previousStep, "api"), Edge.hard(StepIds.facts(node), "facts"));
+        return new StepInfo(
+                SnapshotStepIds.rejoin(node),
+                SnapshotStepIds.COMPONENT,
+                node.name(),
+                edges,
+                service.locks(),
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(8), Duration.ofSeconds(30), "Node " + node.name() + " of " + spec.name()));
+    }
+
+    /**
+     * Contacts each server directly, because the snapshot's Nodes may show servers as Ready that have not rejoined yet.
+     */
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        if (FindSnapshotStep.hasNeverRunK3s(node, context)) {
+            return ProbeResult.satisfied("without k3s, joins by a repair");
+        }
+        Optional<String> missing = hasOutdatedConfig(context)
+                ? Optional.of(K3sPaths.CONFIG + " has other addresses")
+                : service.findUnmetCondition(context);
+        return missing.<ProbeResult>map(reason -> ProbeResult.needed(
+                        reason,
+                        new PlannedChange(PlannedChange.Verb.JOIN, service.unitName() + ".service", node.name())))
+                .orElseGet(() -> ProbeResult.satisfied(
+                        node.role() == NodeRole.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True"));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        if (node.role() == NodeRole.SERVER) {
+            ports.shell(node).runChecked(EtcdSnapshotCommands.enableAndStart(service.unitName()));
+        } else if (hasOutdatedConfig(context)) {
+            NodeClient shell = ports.shell(node);
+            RestoreConfigs.configure(spec, node, shell, context);
+            shell.restartUnit(service.unitName());
+        } else {
+            service.start(context);
+        }
+    }
+
+    /**
+     * Returns whether an agent's config is outdated, in which case it keeps connecting to the old address. A server got
+     * its config when its data was moved aside.
+     */
+    private boolean hasOutdatedConfig(StepContext context) throws ProblemException, InterruptedException {
+        return node.role() == NodeRole.AGENT && !RestoreConfigs.isConfigured(spec, node, ports.shell(node), context);
+    }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.provision.cluster.FinishedRestore;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Removes the restore markers as the last step. While the source server has one, the restore can be resumed. Its marker
+ * is therefore removed first, which completes the restore; see {@link FinishedRestore}.
+ */
+final class RemoveRestoreMarkersStep implements Step {
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    RemoveRestoreMarkersStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                SnapshotStepIds.REMOVE_MARKERS,
+                SnapshotStepIds.COMPONENT,
+                RetryPolicy.immediate(K3sPaths.RESTORE_MARKER),
+                List.of(Edge.hard(StepIds.VERIFY, "whole-again")));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        List<PlannedChange> changes = new ArrayList<>();
+        for (NodeSpec server : spec.servers()) {
+            if (ports.shell(server).readFile(K3sPaths.RESTORE_MARKER).isPresent()) {
+                changes.add(new PlannedChange(PlannedChange.Verb.REMOVE, K3sPaths.RESTORE_MARKER, server.name()));
+            }
+        }
+        return changes.isEmpty()
+                ? ProbeResult.satisfied("no marks")
+                : new ProbeResult.Needed(changes.size() + " marks", changes);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        FinishedRestore.removeMarkers(List.of(context.require(SnapshotStepIds.SOURCE)), ports);
+        FinishedRestore.removeMarkers(spec.servers(), ports);
+    }
+}

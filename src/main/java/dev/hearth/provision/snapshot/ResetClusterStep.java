@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.EtcdSnapshotCommands;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.RestoreMarker;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Resets the cluster so that the server with the snapshot is its only member, with the snapshot's content. k3s moves
+ * the previous data aside.
+ */
+final class ResetClusterStep implements Step {
+    /** The file contains the token, so it is on a file system that does not survive a reboot. */
+    private static final String CONFIG = "/run/hearth/reset.yaml";
+
+    private final ClusterSpec spec;
+    private final String snapshot;
+    private final List<Edge> edges;
+    private final StepPorts ports;
+
+    ResetClusterStep(ClusterSpec spec, String snapshot, List<Edge> edges, StepPorts ports) {
+        this.spec = spec;
+        this.snapshot = snapshot;
+        this.edges = List.copyOf(edges);
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                SnapshotStepIds.RESET,
+                SnapshotStepIds.COMPONENT,
+                new RetryPolicy(
+                        "k3s server --cluster-reset",
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(30),
+                        Duration.ofMinutes(2),
+                        3),
+                edges);
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec source = context.require(SnapshotStepIds.SOURCE);
+        return RestoreMarker.readFrom(ports.shell(source))
+                        .filter(context.require(SnapshotStepIds.MARKER).restored()::equals)
+                        .isPresent()
+                ? ProbeResult.satisfied(source.name() + " has " + snapshot)
+                : new ProbeResult.Needed(
+                        source.name() + " has its own data",
+                        List.of(new PlannedChange(PlannedChange.Verb.CHANGE, "etcd := " + snapshot, source.name())));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec source = context.require(SnapshotStepIds.SOURCE);
+        NodeClient shell = ports.shell(source);
+        RestoreMarker marker = context.require(SnapshotStepIds.MARKER);
+        shell.writeFile(
+                CONFIG,
+                "0600",
+                RestoreConfigs.resetConfig(spec, source, context).render());
+        String file = snapshot.equals(EtcdSnapshot.currentStateName(source.name()))
+                ? ""
+                : K3sPaths.SNAPSHOTS + "/" + snapshot;
+        try {
+            shell.runChecked(EtcdSnapshotCommands.resetCluster(
+                    CONFIG, file, marker.restored().text(), marker.resetting().text()));
+        } catch (ProblemException e) {
+            if (e.problem().code() != ProblemCode.COMMAND_FAILED) {
+                throw e;
+            }
+            throw Problem.blocking(ProblemCode.SNAPSHOT_REFUSED, Map.of("name", snapshot, "node", source.name()))
+                    .withDetail(e.problem().detail())
+                    .asException();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.EtcdSnapshotListing;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.node.RestoreMarker;
+import dev.hearth.provision.cluster.AccessClusterStep;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.ControlPlaneSteps;
+import dev.hearth.provision.step.StepIds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Lists etcd snapshots and creates the plans that take and restore them. */
+public final class SnapshotPlanFactory {
+    private SnapshotPlanFactory() {}
+
+    /**
+     * Lists the snapshots on all servers. An unreachable server does not hide those of the others. A server's current
+     * data is also offered if the cluster is unreachable, when it is the newest state available, and while a restore
+     * from it is unfinished.
+     */
+    public static EtcdSnapshotListing list(ClusterSpec spec, StepPorts ports) throws InterruptedException {
+        List<EtcdSnapshot> found = new ArrayList<>();
+        Map<String, Problem> unreachable = new TreeMap<>();
+        Set<String> beingRestored = new HashSet<>();
+        for (NodeSpec server : spec.servers()) {
+            try {
+                found.addAll(ports.shell(server).listSnapshots());
+                RestoreMarker.readFrom(ports.shell(server))
+                        .map(RestoreMarker::snapshot)
+                        .ifPresent(beingRestored::add);
+            } catch (ProblemException e) {
+                unreachable.put(server.name(), e.problem());
+            }
+        }
+        if (isAnyApiReady(
+                spec.servers().stream()
+                        .filter(server -> !unreachable.containsKey(server.name()))
+                        .toList(),
+                ports)) {
+            found.removeIf(each -> each.origin() == EtcdSnapshot.Origin.NOW && !beingRestored.contains(each.name()));
+        }
+        found.sort(Comparator.comparing(EtcdSnapshot::createdAt).reversed());
+        return new EtcdSnapshotListing(found, unreachable);
+    }
+
+    private static boolean isAnyApiReady(List<NodeSpec> servers, StepPorts ports) throws InterruptedException {
+        for (NodeSpec server : servers) {
+            try {
+                Optional<Secret> kubeconfig = ports.shell(server).readKubeconfig();
+                if (kubeconfig.isPresent()) {
+                    ports.apis()
+                            .open(server.address().toString(), kubeconfig.get())
+                            .version();
+                    return true;
+                }
+            } catch (ProblemException e) {
+                // Try the next server.
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns a plan that takes a snapshot.
+     *
+     * @param name the prefix of the file name
+     */
+    public static Plan takePlan(ClusterSpec spec, String name, StepPorts ports) {
+        List<Step> steps = new ArrayList<>();
+        spec.servers().forEach(server -> steps.addAll(ControlPlaneSteps.gatherFacts(spec, server, ports)));
+        steps.add(new AccessClusterStep(spec, ports));
+        steps.add(new TakeSnapshotStep(name, List.of(Edge.hard(StepIds.ACCESS, "api")), ports));
+        return Plan.of(steps, true);
+    }
+
+    /**
+     * Returns a plan that restores a snapshot. All servers stop, one is reset to the snapshot, the others' data is
+     * moved aside, and they rejoin one at a time (k3s documentation, "Restore a Cluster Using a Snapshot").
+     *
+     * <p>Each server keeps a progress marker, so the same plan resumes after an interruption. The markers are removed
+     * once the servers are healthy. Agents have no old data, so an offline agent blocks nothing.
+     */
+    public static Plan restorePlan(ClusterSpec spec, String name, StepPorts ports) {
+        List<Step> steps = new ArrayList<>();
+        List<Edge> stopped = new ArrayList<>();
+        List<Edge> cleared = new ArrayList<>();
+        for (NodeSpec server : spec.servers()) {
+            steps.addAll(ControlPlaneSteps.gatherFacts(spec, server, ports));
+            stopped.add(Edge.hard(SnapshotStepIds.stop(server), "stopped"));
+            cleared.add(Edge.hard(SnapshotStepIds.archiveData(server), "cleared"));
+        }
+        steps.add(new FindSnapshotStep(spec, name, ports));
+        steps.add(new CheckUnplannedServersStep(spec, ports));
+        spec.servers().forEach(server -> steps.add(new StopServerStep(server, ports)));
+        steps.add(new ResetClusterStep(spec, name, stopped, ports));
+        spec.servers().forEach(server -> steps.add(new ArchiveEtcdDataStep(spec, server, ports)));
+        steps.add(new StartRestoredServerStep(spec, cleared, ports));
+        steps.add(new UpdateRestoredVipStep(spec, ports));
+        StepId previousStep = SnapshotStepIds.RESTORED_VIP;
+        for (NodeSpec server : spec.servers()) {
+            steps.add(new RejoinNodeStep(spec, server, previousStep, ports));
+            previousStep = SnapshotStepIds.rejoin(server);
+        }
+        steps.add(new DeleteUnplannedServersStep(spec, previousStep, ports));
+        ClusterSpec servers = spec;
+        for (NodeSpec agent : spec.agents()) {
+            steps.addAll(ControlPlaneSteps.gatherFacts(spec, agent, ports));
+            steps.add(new RejoinNodeStep(spec, agent, previousStep, ports));
+            servers = servers.withoutNode(agent);
+        }
+        steps.add(ControlPlaneSteps.verify(
+                servers, List.of(Edge.hard(SnapshotStepIds.DELETE_UNPLANNED, "members")), ports));
+        steps.add(new RemoveRestoreMarkersStep(spec, ports));
+        return Plan.of(steps, true);
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.engine.plan.OutputKey;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.node.RestoreMarker;
+import dev.hearth.provision.step.StepIds;
+
+/** The ids of the snapshot steps. They are stable, like those in {@link StepIds}. */
+final class SnapshotStepIds {
+    static final StepId FIND = StepId.of("cluster/find-snapshot");
+    static final StepId CHECK_UNPLANNED = StepId.of("cluster/others");
+    static final StepId RESET = StepId.of("cluster/reset");
+    static final StepId RESTORED = StepId.of("cluster/restored-server");
+    static final StepId RESTORED_VIP = StepId.of("cluster/restored-address");
+    static final StepId DELETE_UNPLANNED = StepId.of("cluster/unplanned-servers");
+    static final StepId REMOVE_MARKERS = StepId.of("cluster/forget-restore");
+    static final String COMPONENT = "snapshots";
+    /** The server on which the cluster is restored. */
+    static final OutputKey<NodeSpec> SOURCE = new OutputKey<>("cluster/source", NodeSpec.class);
+    /** Distinguishes this restore's markers from those of others. */
+    static final OutputKey<RestoreMarker> MARKER = new OutputKey<>("cluster/restore-mark", RestoreMarker.class);
+
+    private SnapshotStepIds() {}
+
+    static StepId stop(NodeSpec node) {
+        return StepIds.of(node, "stop");
+    }
+
+    static StepId archiveData(NodeSpec node) {
+        return StepIds.of(node, "clear");
+    }
+
+    static StepId rejoin(NodeSpec node) {
+        return StepIds.of(node, "rejoin");
+    }
+}

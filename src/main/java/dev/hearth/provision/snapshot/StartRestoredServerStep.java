@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.plan.StepOutputs;
+import dev.hearth.node.EtcdSnapshotCommands;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.SystemdUnitState;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.RestoreConfigs;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Starts k3s on the restored server and waits until its API server responds. */
+final class StartRestoredServerStep implements Step {
+    private final ClusterSpec spec;
+    private final List<Edge> edges;
+    private final StepPorts ports;
+
+    StartRestoredServerStep(ClusterSpec spec, List<Edge> edges, StepPorts ports) {
+        this.spec = spec;
+        this.edges = List.copyOf(edges);
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                SnapshotStepIds.RESTORED,
+                SnapshotStepIds.COMPONENT,
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(5),
+                        Duration.ofSeconds(30),
+                        "https://" + spec.firstServer().address() + ":6443/readyz"),
+                edges);
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec source = context.require(SnapshotStepIds.SOURCE);
+        NodeClient shell = ports.shell(source);
+        SystemdUnitState state = shell.unitState(K3sPaths.SERVER_UNIT);
+        Optional<Secret> kubeconfig = shell.readKubeconfig();
+        if (!state.isRunning() || !state.enabled() || kubeconfig.isEmpty()) {
+            return ProbeResult.needed(
+                    "k3s " + state, new PlannedChange(PlannedChange.Verb.START, "k3s.service", source.name()));
+        }
+        String version =
+                ports.apis().open(source.address().toString(), kubeconfig.get()).version();
+        return new ProbeResult.Satisfied(
+                StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig.get()), source.name() + ", readyz " + version);
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec source = context.require(SnapshotStepIds.SOURCE);
+        NodeClient shell = ports.shell(source);
+        // The server was reset with the planned IP address, and etcd knows it by no other.
+        if (!RestoreConfigs.isConfigured(spec, source, shell, context)) {
+            RestoreConfigs.configure(spec, source, shell, context);
+        }
+        shell.runChecked(EtcdSnapshotCommands.enableAndStart(K3sPaths.SERVER_UNIT));
+    }
+}

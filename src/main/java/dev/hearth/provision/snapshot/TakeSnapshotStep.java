@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.node.EtcdSnapshotCommands;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Takes an etcd snapshot on a running server, unless one with that name exists. */
+public final class TakeSnapshotStep implements Step {
+    public static final StepId ID = StepId.of("cluster/snapshot");
+    private final String name;
+    private final List<Edge> edges;
+    private final StepPorts ports;
+
+    /**
+     * Creates the step.
+     *
+     * @param name the snapshot name without node and timestamp, which k3s appends
+     */
+    public TakeSnapshotStep(String name, List<Edge> edges, StepPorts ports) {
+        this.name = name;
+        this.edges = List.copyOf(edges);
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                ID,
+                SnapshotStepIds.COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(3), K3sPaths.SNAPSHOTS),
+                edges);
+    }
+
+    @Override
+    public List<PlannedChange> plannedChanges() {
+        return List.of(new PlannedChange(PlannedChange.Verb.CREATE, K3sPaths.SNAPSHOTS + "/" + name, "cluster"));
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        NodeSpec server = context.require(OutputKeys.EXISTING_CLUSTER).leadServer();
+        Optional<EtcdSnapshot> existing = ports.shell(server).listSnapshots().stream()
+                .filter(found -> found.name().startsWith(name + "-"))
+                .findFirst();
+        return existing.map(found ->
+                        ProbeResult.satisfied(found.name() + " on " + found.node() + ", " + found.bytes() + " bytes"))
+                .orElseGet(() -> ProbeResult.needed(
+                        "no " + name,
+                        new PlannedChange(PlannedChange.Verb.CREATE, K3sPaths.SNAPSHOTS + "/" + name, server.name())));
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        ports.shell(context.require(OutputKeys.EXISTING_CLUSTER).leadServer())
+                .runChecked(EtcdSnapshotCommands.save(name))
+                .stdout()
+                .lines()
+                .forEach(context::log);
+    }
+}

@@ -1,0 +1,130 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.snapshot;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.k3s.config.EtcdTiming;
+import dev.hearth.provision.kubevip.LiveKubeVip;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Makes the restored server announce the VIP through which the others join, because the restored kube-vip has the
+ * snapshot's VIP.
+ *
+ * <p>The kube-vip version is kept, so that no image must be pulled. The server's pod is deleted explicitly, because the
+ * DaemonSet replaces one pod at a time and the other pods are on servers that are not running yet.
+ */
+final class UpdateRestoredVipStep implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    UpdateRestoredVipStep(ClusterSpec spec, StepPorts ports) {
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return StepInfos.onCluster(
+                SnapshotStepIds.RESTORED_VIP,
+                SnapshotStepIds.COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofMinutes(3), Duration.ofSeconds(5), LiveKubeVip.DAEMON_SET.toString()),
+                List.of(Edge.hard(SnapshotStepIds.RESTORED, "api")));
+    }
+
+    /** Also waits for a changed VIP to respond, because k3s on the other servers would fail until it does. */
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        ProbeResult result = probeKubeVip(context);
+        boolean unreachable = context.wasApplied()
+                && result instanceof ProbeResult.Satisfied
+                && ports.network()
+                        .pingApi(spec.addresses().vip(), TIMEOUT)
+                        .filter(LocalNetwork.ApiPingResult::pong)
+                        .isEmpty();
+        return unreachable ? ProbeResult.needed(spec.addresses().vip() + " silent") : result;
+    }
+
+    private ProbeResult probeKubeVip(StepContext context) throws ProblemException, InterruptedException {
+        return ApiFailover.call(spec, ports, context, api -> {
+            Optional<LiveObject> kubeVip = api.objects().get(LiveKubeVip.DAEMON_SET);
+            List<LiveObject> stale = stalePods(api, context);
+            if (stale.isEmpty()
+                    && kubeVip.filter(found -> hasOtherVip(found, "spec", "template", "spec", "containers"))
+                            .isEmpty()) {
+                return ProbeResult.satisfied(
+                        spec.addresses().vip() + (kubeVip.isPresent() ? " as planned" : ", no kube-vip"));
+            }
+            return ProbeResult.needed(
+                    "kube-vip has another address than " + spec.addresses().vip(),
+                    new PlannedChange(PlannedChange.Verb.CHANGE, LiveKubeVip.DAEMON_SET.toString(), "cluster"));
+        });
+    }
+
+    @Override
+    public void apply(StepContext context) throws ProblemException, InterruptedException {
+        ApiFailover.call(spec, ports, context, api -> {
+            LiveObject daemonSet = api.objects().get(LiveKubeVip.DAEMON_SET).orElseThrow();
+            for (KubernetesManifest manifest : plannedManifests(daemonSet, context)) {
+                api.apply(manifest);
+            }
+            for (LiveObject pod : stalePods(api, context)) {
+                context.log("delete " + pod.ref());
+                api.objects().delete(pod.ref());
+            }
+            return daemonSet;
+        });
+    }
+
+    private List<KubernetesManifest> plannedManifests(LiveObject daemonSet, StepContext context) {
+        LiveObject container =
+                daemonSet.items("spec", "template", "spec", "containers").getFirst();
+        Releases.KubeVip release = new Releases.KubeVip(
+                daemonSet.stringMap("metadata", "labels").getOrDefault("app.kubernetes.io/version", ""),
+                container.text("image").orElseThrow());
+        return KubeVipManifests.manifests(
+                spec.addresses().vip(),
+                LiveKubeVip.findEnv(container, "vip_interface").orElse(null),
+                release,
+                EtcdTiming.of(spec, context).kubeVip());
+    }
+
+    /** Returns the pods on the restored server that announce another VIP. */
+    private List<LiveObject> stalePods(KubernetesApi api, StepContext context)
+            throws ProblemException, InterruptedException {
+        String source = context.require(SnapshotStepIds.SOURCE).name();
+        return api
+                .objects()
+                .list("v1", "Pod", KubeVipManifests.NAMESPACE, "app.kubernetes.io/name=" + KubeVipManifests.DAEMON_SET)
+                .stream()
+                .filter(pod ->
+                        pod.text("spec", "nodeName").filter(source::equals).isPresent()
+                                && hasOtherVip(pod, "spec", "containers"))
+                .toList();
+    }
+
+    private boolean hasOtherVip(LiveObject object, String... containers) {
+        return object.items(containers).stream()
+                .flatMap(container -> LiveKubeVip.findEnv(container, "address").stream())
+                .anyMatch(address -> !address.equals(spec.addresses().vip().toString()));
+    }
+}

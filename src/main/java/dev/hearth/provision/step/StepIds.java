@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.step;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.engine.plan.StepId;
+
+/** The ids of the control-plane steps. They are stable, because journals, logs, texts and pictures use them. */
+public final class StepIds {
+    public static final StepId DOWNLOAD_INSTALLER = StepId.of("desktop/download-installer");
+    public static final StepId DOWNLOAD_K3S = StepId.of("desktop/download-k3s");
+    public static final StepId DETECT_CLUSTER = StepId.of("cluster/standing");
+    public static final StepId START_SERVER = StepId.of("cluster/start-server");
+    public static final StepId CREDENTIALS = StepId.of("cluster/credentials");
+    public static final StepId READY = StepId.of("cluster/ready");
+    public static final StepId KUBE_VIP = StepId.of("cluster/kube-vip");
+    public static final StepId VIP = StepId.of("cluster/vip");
+    /** Replaces {@link #VIP} if the API server is reached at a server's own IP address. */
+    private static final StepId API = StepId.of("cluster/api");
+
+    public static final StepId KUBECONFIG = StepId.of("desktop/kubeconfig");
+    public static final StepId VERIFY = StepId.of("cluster/verify");
+
+    public static final StepId SERVICE_LB = StepId.of("cluster/service-lb");
+
+    public static final StepId ACCESS = StepId.of("cluster/access");
+
+    private StepIds() {}
+
+    /** Returns the step after which the API server is reachable at its address. */
+    public static StepId api(ClusterSpec spec) {
+        return spec.apiNode().isPresent() ? API : VIP;
+    }
+
+    public static StepId connect(NodeSpec node) {
+        return of(node, "connect");
+    }
+
+    public static StepId facts(NodeSpec node) {
+        return of(node, "facts");
+    }
+
+    public static StepId remediate(NodeSpec node, Remediation remediation) {
+        return of(node, "mend-" + remediation.checkId().replace('.', '-'));
+    }
+
+    public static StepId prepare(NodeSpec node) {
+        return of(node, "prepare");
+    }
+
+    public static StepId uploadK3s(NodeSpec node) {
+        return of(node, "upload-k3s");
+    }
+
+    public static StepId registries(NodeSpec node) {
+        return of(node, "registries");
+    }
+
+    public static StepId config(NodeSpec node) {
+        return of(node, "config");
+    }
+
+    public static StepId reload(NodeSpec node) {
+        return of(node, "reload");
+    }
+
+    public static StepId replace(NodeSpec node) {
+        return of(node, "replace");
+    }
+
+    public static StepId install(NodeSpec node) {
+        return of(node, "install");
+    }
+
+    public static StepId join(NodeSpec node) {
+        return of(node, node.role() == dev.hearth.domain.cluster.NodeRole.SERVER ? "join-server" : "join-agent");
+    }
+
+    /**
+     * Returns the id of a step on a node.
+     *
+     * @param action the step's action on that node
+     */
+    public static StepId of(NodeSpec node, String action) {
+        return StepId.of(node.name() + "/" + action);
+    }
+}

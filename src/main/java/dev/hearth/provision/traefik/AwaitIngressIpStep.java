@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.traefik;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.export.ScriptExportable;
+import dev.hearth.provision.export.ScriptSection;
+import dev.hearth.provision.step.Parallel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Waits until Traefik's Service has its IP address, a node announces it on the LAN (another node gets an ARP reply),
+ * and the workstation can connect. Kubernetes alone cannot show whether an assigned address is announced.
+ */
+final class AwaitIngressIpStep implements Step, ScriptExportable {
+    private final StepInfo info;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+
+    AwaitIngressIpStep(StepInfo info, ClusterSpec spec, StepPorts ports) {
+        this.info = info;
+        this.spec = spec;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Ipv4 planned = spec.addresses().traefik();
+        KubernetesObjects objects = ports.openApiAtVip(spec, context).objects();
+        List<String> assigned = objects.get(TraefikManifests.SERVICE)
+                .map(service -> service.items("status", "loadBalancer", "ingress").stream()
+                        .flatMap(each -> each.text("ip").stream())
+                        .toList())
+                .orElse(List.of());
+        if (!assigned.equals(List.of(planned.toString()))) {
+            return ProbeResult.needed(TraefikManifests.SERVICE + " address "
+                    + (assigned.isEmpty() ? "pending" : String.join(", ", assigned)) + lastWarning(objects));
+        }
+        LocalNetwork.TcpProbeResult reach = ports.network().probeTcp(planned, 443, Duration.ofSeconds(2));
+        if (reach.state() != LocalNetwork.TcpProbeResult.State.OPEN) {
+            return ProbeResult.needed(planned + ":443 " + reach.state().name().toLowerCase(Locale.ROOT));
+        }
+        Optional<String> responder = findArpResponder(planned);
+        if (responder.isEmpty() && spec.nodes().size() > 1) {
+            return ProbeResult.needed("nobody answers ARP for " + planned);
+        }
+        return ProbeResult.satisfied(
+                planned + ":443 open" + responder.map(mac -> ", ARP " + mac).orElse(""));
+    }
+
+    @Override
+    public void writeScript(ScriptSection script) {
+        script.await(
+                "Traefik has its address",
+                "has_address",
+                TraefikManifests.SERVICE.namespace(),
+                TraefikManifests.SERVICE.name(),
+                spec.addresses().traefik());
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // Nothing to apply: MetalLB assigns and announces the address.
+    }
+
+    /**
+     * Queries two nodes in parallel. At least one is not the announcer and gets a reply; the announcer itself would
+     * wait a second in vain.
+     */
+    private Optional<String> findArpResponder(Ipv4 address) throws ProblemException, InterruptedException {
+        return Parallel.findFirst(
+                spec.nodes().stream().limit(2).toList(),
+                node -> ports.shell(node).resolveMac(address));
+    }
+
+    /** Returns the last warning event, in which MetalLB explains why it assigns no address. */
+    private static String lastWarning(KubernetesObjects objects) throws ProblemException, InterruptedException {
+        return objects.list("v1", "Event", TraefikManifests.NAMESPACE, "").stream()
+                .filter(event -> event.text("involvedObject", "kind")
+                                .filter("Service"::equals)
+                                .isPresent()
+                        && event.text("type").filter("Warning"::equals).isPresent())
+                .map(event -> event.text("message").orElse(""))
+                .reduce((first, last) -> last)
+                .map(message -> ": " + message)
+                .orElse("");
+    }
+}

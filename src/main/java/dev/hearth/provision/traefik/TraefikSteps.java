@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.traefik;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.manifest.ApplyManifestsStep;
+import dev.hearth.provision.manifest.UpstreamManifests;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+
+/** Creates the steps that install Traefik and serve HTTPS on the reserved ingress IP with the cluster's certificate. */
+public final class TraefikSteps {
+    private static final String COMPONENT = "traefik";
+
+    private TraefikSteps() {}
+
+    /**
+     * Returns the steps.
+     *
+     * @param after the last step of the preceding component in the recommended order
+     */
+    public static List<Step> steps(
+            ClusterSpec spec, PlatformSpec platform, Releases releases, StepId after, StepPorts ports) {
+        Releases.Component release = releases.component(COMPONENT);
+        UpstreamManifests upstream =
+                new UpstreamManifests(ports.artifacts(), release.file("crds"), release.file("rbac"));
+        String address = spec.addresses().traefik().toString();
+        StepInfo crds = info(
+                PlatformStepIds.TRAEFIK_CRDS,
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(5),
+                "CustomResourceDefinitions",
+                Edge.hard(StepIds.api(spec), "api"),
+                Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest"),
+                Edge.recommended(after, "order"));
+        StepInfo install = info(
+                PlatformStepIds.TRAEFIK,
+                Duration.ofMinutes(6),
+                Duration.ofSeconds(20),
+                TraefikManifests.DEPLOYMENT.toString(),
+                Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"));
+        StepInfo routes = info(
+                PlatformStepIds.ROUTES,
+                Duration.ofMinutes(1),
+                Duration.ofSeconds(2),
+                "IngressRoute traefik/dashboard",
+                Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"),
+                Edge.recommended(PlatformStepIds.TRAEFIK, "ready"));
+        StepInfo ingressIp = info(
+                PlatformStepIds.TRAEFIK_ADDRESS,
+                Duration.ofMinutes(3),
+                Duration.ofSeconds(5),
+                address + ":443",
+                Edge.hard(PlatformStepIds.TRAEFIK, "announced"),
+                Edge.hard(PlatformStepIds.ADDRESS_POOLS, "pool"));
+        StepInfo https = info(
+                PlatformStepIds.HTTPS,
+                Duration.ofMinutes(2),
+                Duration.ofSeconds(3),
+                "https://" + platform.host(TraefikManifests.HOST) + "/",
+                Edge.hard(PlatformStepIds.TRAEFIK_ADDRESS, "address"),
+                Edge.hard(PlatformStepIds.ROUTES, "routes"),
+                Edge.hard(PlatformStepIds.CERTIFICATE, "certificate"));
+        ApplyManifestsStep.ManifestSource workload = ApplyManifestsStep.ManifestSource.planned(
+                () -> TraefikManifests.install(spec.addresses(), spec.nodes().size(), release));
+        return List.of(
+                new ApplyManifestsStep(
+                        crds,
+                        context -> upstream.manifests(
+                                "", files -> TraefikManifests.crdsAndRbac(files.getFirst(), files.getLast())),
+                        workload,
+                        spec,
+                        ports),
+                new ApplyManifestsStep(install, workload, spec, ports),
+                new AwaitIngressIpStep(ingressIp, spec, ports),
+                new ApplyManifestsStep(
+                        routes,
+                        ApplyManifestsStep.ManifestSource.planned(() -> TraefikManifests.routes(platform)),
+                        spec,
+                        ports),
+                new VerifyHttpsStep(https, spec, platform, ports));
+    }
+
+    private static StepInfo info(
+            StepId id, Duration timeout, Duration expectedDuration, String pollTarget, Edge... edges) {
+        return StepInfos.onCluster(
+                id, COMPONENT, RetryPolicy.pollUntil(timeout, expectedDuration, pollTarget), List.of(edges));
+    }
+}

@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.traefik;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.context.StepPorts;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Optional;
+
+/**
+ * Verifies from the workstation that Traefik presents the cluster's wildcard certificate, redirects HTTP to HTTPS and
+ * sends the security headers.
+ */
+final class VerifyHttpsStep implements Step {
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private final StepInfo info;
+    private final ClusterSpec spec;
+    private final PlatformSpec platform;
+    private final StepPorts ports;
+
+    VerifyHttpsStep(StepInfo info, ClusterSpec spec, PlatformSpec platform, StepPorts ports) {
+        this.info = info;
+        this.spec = spec;
+        this.platform = platform;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        return info;
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        Ipv4 address = spec.addresses().traefik();
+        String host = platform.host(TraefikManifests.HOST);
+        KubernetesObjects objects = ports.openApiAtVip(spec, context).objects();
+        Optional<String> issued = objects.get(TraefikManifests.CERTIFICATE).flatMap(VerifyHttpsStep::certificateChain);
+        if (issued.isEmpty()) {
+            return ProbeResult.needed(TraefikManifests.CERTIFICATE + " absent");
+        }
+        Optional<LocalNetwork.HttpResult> httpResponse =
+                ports.network().httpGet(new LocalNetwork.HttpTarget(address, host, false, "/"), TIMEOUT);
+        if (httpResponse
+                .filter(response -> response.status() == 301 || response.status() == 308)
+                .isEmpty()) {
+            return ProbeResult.needed("http://" + host + "/ "
+                    + httpResponse
+                            .map(response -> String.valueOf(response.status()))
+                            .orElse("silent"));
+        }
+        Optional<LocalNetwork.HttpResult> response =
+                ports.network().httpGet(new LocalNetwork.HttpTarget(address, host, true, "/"), TIMEOUT);
+        Optional<LocalNetwork.ServerCertificate> presented = response.flatMap(LocalNetwork.HttpResult::certificate);
+        if (response.isEmpty() || presented.isEmpty()) {
+            return ProbeResult.needed("https://" + host + "/ silent");
+        }
+        if (!issued.get().contains(presented.get().base64())) {
+            return ProbeResult.needed("certificate of " + presented.get().issuer() + " for "
+                    + presented.get().dnsNames());
+        }
+        if (!response.get().headers().containsKey("x-content-type-options")) {
+            return ProbeResult.needed("https://" + host + "/ " + response.get().status() + " without security headers");
+        }
+        return ProbeResult.satisfied(platform.wildcard() + " by "
+                + presented.get().issuer() + " until "
+                + presented.get().notAfter().toString().substring(0, 10) + ", http to https "
+                + httpResponse.get().status() + ", page " + response.get().status());
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The verification is read-only.
+    }
+
+    /**
+     * Returns the Secret's certificate chain without whitespace, so that it can be searched for the presented
+     * certificate.
+     */
+    private static Optional<String> certificateChain(LiveObject secret) {
+        return secret.text("data", "tls.crt")
+                .map(text -> new String(
+                                Base64.getMimeDecoder().decode(text), java.nio.charset.StandardCharsets.US_ASCII)
+                        .replaceAll("\\s", ""));
+    }
+}

@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.upgrade;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.context.ApiFailover;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.step.StepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that Hearth supports the upgrade on every node. Only newer patch releases of the same minor version are
+ * supported.
+ */
+final class CheckUpgradePathStep implements Step {
+    private final ClusterSpec spec;
+    private final String version;
+    private final StepPorts ports;
+
+    CheckUpgradePathStep(ClusterSpec spec, String version, StepPorts ports) {
+        this.spec = spec;
+        this.version = version;
+        this.ports = ports;
+    }
+
+    @Override
+    public StepInfo info() {
+        List<Edge> edges = new ArrayList<>(List.of(Edge.hard(StepIds.ACCESS, "api")));
+        spec.nodes().forEach(node -> edges.add(Edge.hard(StepIds.facts(node), "facts")));
+        return StepInfos.onCluster(
+                UpgradePlanFactory.VERSIONS,
+                UpgradePlanFactory.COMPONENT,
+                RetryPolicy.pollUntil(Duration.ofSeconds(30), Duration.ofSeconds(1), "kubeletVersion"),
+                edges);
+    }
+
+    @Override
+    public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
+        List<KubernetesNode> nodes = ApiFailover.call(spec, ports, context, KubernetesApi::nodes);
+        for (KubernetesNode node : nodes) {
+            Optional<ProblemCode> blocker = findBlocker(node.kubeletVersion());
+            if (blocker.isPresent()) {
+                return new ProbeResult.Impossible(Problem.blocking(
+                        blocker.get(),
+                        Map.of("node", node.name(), "found", node.kubeletVersion(), "required", version)));
+            }
+        }
+        return ProbeResult.satisfied(
+                nodes.stream()
+                                .map(node -> node.name() + " " + node.kubeletVersion())
+                                .collect(Collectors.joining(", ")) + " -> " + version);
+    }
+
+    private Optional<ProblemCode> findBlocker(String running) {
+        Optional<K3sVersion> from = K3sVersion.parse(running);
+        Optional<K3sVersion> to = K3sVersion.parse(version);
+        if (from.isEmpty() || to.isEmpty() || !from.get().isSameMinor(to.get())) {
+            return running.equals(version) ? Optional.empty() : Optional.of(ProblemCode.K3S_OTHER_MINOR);
+        }
+        return from.get().compareTo(to.get()) > 0 ? Optional.of(ProblemCode.K3S_DOWNGRADE) : Optional.empty();
+    }
+
+    @Override
+    public void apply(StepContext context) {
+        // The check is read-only.
+    }
+}

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.execution.EngineClock;
+import dev.hearth.port.ArtifactRepository;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.DnsApiFactory;
+import dev.hearth.port.DnsLookup;
+import dev.hearth.port.GitRemoteFactory;
+import dev.hearth.port.Keychain;
+import dev.hearth.port.KubeconfigStore;
+import dev.hearth.port.KubernetesApiFactory;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.LocalSshSettings;
+import dev.hearth.port.RecoveryKitStore;
+import dev.hearth.port.RemoteHosts;
+import dev.hearth.port.SecretStore;
+import dev.hearth.simulator.fault.FaultScenarios;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.simulator.model.SimulatedArtifacts;
+import dev.hearth.simulator.model.SimulatedNetwork;
+import dev.hearth.simulator.model.SimulatedNode;
+import dev.hearth.simulator.model.SimulatedWorld;
+import dev.hearth.simulator.workstation.SimulatedClusterStore;
+import dev.hearth.simulator.workstation.SimulatedKeychain;
+import dev.hearth.simulator.workstation.SimulatedKubeconfigs;
+import dev.hearth.simulator.workstation.SimulatedRecoveryKits;
+import dev.hearth.simulator.workstation.SimulatedSshConfig;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * A simulated homelab behind the ports, with four empty nodes: node1 to node4 at 192.168.5.11 to .14, where the fourth
+ * is a spare. The real steps run on it unchanged; only time passes faster.
+ */
+public final class SimulatedHomelab {
+    /** The SSH user on every node. */
+    public static final String USER = "homelab";
+
+    /** The only credential that the simulated DNS provider rejects. */
+    public static final Secret UNKNOWN_DNS_CREDENTIAL = Secret.of("unknown");
+
+    static final Secret PASSWORD = Secret.of("practice");
+    private static final Ipv4 VIP = Ipv4.of("192.168.5.200");
+    private static final int NODE_COUNT = 4;
+    /** A simulated home folder. Nothing is written there. */
+    private static final Path HOME = Path.of("~");
+
+    private final EngineClock clock;
+    private final SimulatedWorld world;
+    private final SimulatedSecretStore secrets = new SimulatedSecretStore();
+    private final SimulatedArtifacts artifacts;
+    private final RemoteHosts hosts;
+    private final KubeconfigStore kubeconfigs;
+    private final SimulatedClusterStore clusters;
+    private final RecoveryKitStore recoveryKits;
+    private final Keychain keychain;
+
+    /**
+     * Creates a homelab.
+     *
+     * @param folder a dedicated folder for the few real files that steps read; the caller removes it
+     * @param releases the versions to simulate
+     */
+    public SimulatedHomelab(EngineClock clock, Path folder, Releases releases) {
+        this.clock = clock;
+        world = new SimulatedWorld(
+                clock,
+                IntStream.rangeClosed(1, NODE_COUNT)
+                        .mapToObj(i -> new SimulatedNode("node" + i, Ipv4.of("192.168.5.1" + i)))
+                        .toList());
+        world.setContestedVip(VIP);
+        artifacts = new SimulatedArtifacts(world, folder.resolve("downloads"), releases);
+        hosts = new SimulatedRemoteHosts(world, secrets, artifacts);
+        kubeconfigs = new SimulatedKubeconfigs(HOME);
+        recoveryKits = new SimulatedRecoveryKits(world);
+        keychain = new SimulatedKeychain(world);
+        clusters = new SimulatedClusterStore(folder.resolve("clusters"), world);
+    }
+
+    /** Returns a complete plan for the first three nodes. */
+    public ClusterDraft draft() {
+        List<ClusterDraft.Node> nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(
+                        i -> new ClusterDraft.Node("node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty()))
+                .toList();
+        return ClusterDraft.empty()
+                .withName("practice")
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "192.168.5.100-192.168.5.150",
+                        VIP.toString(),
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
+                .withSsh(new ClusterDraft.Ssh(USER, "", "password", "", "password", ""))
+                .withPlatform(ClusterDraft.Platform.empty().withRecovery(new ClusterDraft.Recovery("", "practice", "")))
+                .withNodes(nodes);
+    }
+
+    /** Returns the clock that the engine must use. */
+    public EngineClock clock() {
+        return clock;
+    }
+
+    /** Directs VIP faults at the existing cluster's VIP, or at this plan's VIP if there is no cluster. */
+    public void targetVipOf(ClusterDraft plan) {
+        world.withLock(now -> {
+            effectiveVip(plan).ifPresent(world::setContestedVip);
+            return plan;
+        });
+    }
+
+    /**
+     * Returns whether a fault affects a plan. A VIP conflict does not affect a plan that has moved to a different VIP.
+     */
+    public boolean affects(SimulatedFault fault, ClusterDraft plan) {
+        return !fault.occupiesVip()
+                || world.withLock(now -> effectiveVip(plan)
+                        .filter(address -> !world.isContestedVip(address))
+                        .isEmpty());
+    }
+
+    private Optional<Ipv4> effectiveVip(ClusterDraft plan) {
+        return world.cluster()
+                .kubeVip()
+                .address()
+                .or(() -> Ipv4.parse(plan.network().vip()));
+    }
+
+    /** Turns a fault on or off. */
+    public void setFault(SimulatedFault fault, boolean on) {
+        world.withLock(now -> {
+            world.setFault(fault, on, now);
+            return on;
+        });
+    }
+
+    /** Returns whether a fault can be injected now. */
+    public boolean canInject(SimulatedFault fault) {
+        return world.withLock(now -> world.canInject(fault, now));
+    }
+
+    /** Provides a DNS credential whenever none has been entered, so that Practice users need not invent one. */
+    public void provideDefaultDnsCredential() {
+        secrets.provideDefaultDnsCredential();
+    }
+
+    /**
+     * Returns a field on the page where a fault takes effect, or empty if the default plan encounters the fault anyway.
+     */
+    public Optional<FieldPath> relatedField(SimulatedFault fault) {
+        return FaultScenarios.relatedField(fault);
+    }
+
+    /**
+     * Returns the plan with the settings that are needed to encounter a fault. The required secrets are already
+     * available.
+     */
+    public ClusterDraft prepareDraft(SimulatedFault fault, ClusterDraft draft) {
+        return FaultScenarios.prepareDraft(fault, draft);
+    }
+
+    /** Returns whether a fault is active. Never blocks, because the window calls it constantly. */
+    public boolean hasFault(SimulatedFault fault) {
+        return world.hasFault(fault);
+    }
+
+    /** Returns all objects in the cluster, as they were applied. */
+    Map<ObjectRef, KubernetesManifest> objects() {
+        return world.withLock(now -> Map.copyOf(world.cluster().objects()));
+    }
+
+    /** Force-applies an object as a field manager other than Hearth. */
+    void forceApply(KubernetesManifest manifest, String manager) {
+        world.withLock(now -> {
+            world.cluster().objectStore().forceApply(manifest, manager, now);
+            return manifest;
+        });
+    }
+
+    /** Simulates a manual edit of the command line in a node's k3s unit. */
+    void setK3sCommand(String node, String commandLine) {
+        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
+        world.withLock(now -> {
+            target.service().setCommand(commandLine);
+            return commandLine;
+        });
+    }
+
+    /** Changes a node's host name, and thereby the name of its Node. Call this only before a cluster exists. */
+    public void renameHost(String node, String name) {
+        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
+        world.withLock(now -> {
+            target.rename(name);
+            return name;
+        });
+    }
+
+    /** Turns a node's power on or off. */
+    public void setPower(String node, boolean on) {
+        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
+        world.withLock(now -> {
+            if (on) {
+                target.powerOn(now);
+            } else {
+                target.powerOff();
+            }
+            return on;
+        });
+    }
+
+    /** Reinstalls or replaces a node without the cluster's knowledge. The node must be powered off. */
+    public void reinstall(String node) {
+        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
+        world.withLock(now -> {
+            target.reinstall(world);
+            return target;
+        });
+    }
+
+    /**
+     * Replaces the disk that holds the k3s data with an empty one, keeping the operating system. The node must be
+     * powered off.
+     */
+    public void replaceDataDisk(String node) {
+        SimulatedNode target = world.findNode(node).orElseThrow(() -> new IllegalArgumentException("no " + node));
+        world.withLock(now -> {
+            target.replaceDataDisk();
+            return target;
+        });
+    }
+
+    public Keychain keychain() {
+        return keychain;
+    }
+
+    public RemoteHosts hosts() {
+        return hosts;
+    }
+
+    public KubernetesApiFactory apis() {
+        return new SimulatedClusterApis(world);
+    }
+
+    public GitRemoteFactory git() {
+        return new SimulatedGitRemotes(world, hosts);
+    }
+
+    public LocalNetwork network() {
+        return new SimulatedNetwork(world);
+    }
+
+    /** Returns the SSH setup of a workstation that has the nodes in its SSH configuration and a key in its agent. */
+    public LocalSshSettings ssh() {
+        return new SimulatedSshConfig(world);
+    }
+
+    public DnsApiFactory dns() {
+        return new SimulatedDnsApis(world);
+    }
+
+    public DnsLookup nameServers() {
+        return new SimulatedNameServers(world);
+    }
+
+    public ArtifactRepository artifacts() {
+        return artifacts;
+    }
+
+    /** Simulates switching to a Hearth that bundles the given versions. */
+    public void setBundledReleases(Releases newReleases) {
+        artifacts.setBundledReleases(newReleases);
+    }
+
+    /** Records the versions that the cluster uses from now on. */
+    public void pinReleases(Releases used) {
+        artifacts.recordReleases(DownloadSources.upstream(), used);
+    }
+
+    public KubeconfigStore kubeconfigs() {
+        return kubeconfigs;
+    }
+
+    /** Returns the nominal path of a cluster's kubeconfig. */
+    public Path kubeconfig(String cluster) {
+        return HOME.resolve(Path.of(".local", "share", "hearth", "clusters", cluster, "kubeconfig"));
+    }
+
+    /** Records that a run on a cluster succeeded. */
+    public void markBuilt(String name, Instant at) {
+        clusters.markBuilt(name, at);
+    }
+
+    public ClusterStore clusters() {
+        return clusters;
+    }
+
+    public RecoveryKitStore recoveryKits() {
+        return recoveryKits;
+    }
+
+    public SecretStore secrets() {
+        return secrets;
+    }
+}

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.data;
+
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.port.DnsApi.DnsZone;
+import dev.hearth.port.DnsLookup.NameServer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of a domain at the simulated DNS provider. Changes reach its two name servers after a few seconds, the
+ * secondary last.
+ */
+public final class SimulatedDnsRecords {
+    public static final List<DnsZone> ZONES =
+            List.of(new DnsZone("Z1", "example.com"), new DnsZone("Z2", "home.example.com"));
+    public static final NameServer PRIMARY_SERVER = new NameServer("ns1.provider.example", Ipv4.of("203.0.113.53"));
+    public static final NameServer SECONDARY_SERVER = new NameServer("ns2.provider.example", Ipv4.of("203.0.113.54"));
+    private static final Map<NameServer, Duration> PROPAGATION_DELAYS =
+            Map.of(PRIMARY_SERVER, Duration.ofSeconds(2), SECONDARY_SERVER, Duration.ofSeconds(5));
+    private final List<TxtRecord> records = new ArrayList<>();
+
+    private static final class TxtRecord {
+        private final String name;
+        private final String value;
+        private final Instant added;
+        private @Nullable Instant removed;
+
+        TxtRecord(String name, String value, Instant added) {
+            this.name = name;
+            this.value = value;
+            this.added = added;
+        }
+
+        boolean existsAt(Instant at) {
+            return !added.isAfter(at) && (removed == null || removed.isAfter(at));
+        }
+    }
+
+    public Optional<DnsZone> findZone(String name) {
+        return ZONES.stream()
+                .filter(zone -> name.equals(zone.name()) || name.endsWith("." + zone.name()))
+                .reduce((one, other) -> other.name().length() > one.name().length() ? other : one);
+    }
+
+    public void add(String name, String value, Instant now) {
+        if (!txtValues(name, now).contains(value)) {
+            records.add(new TxtRecord(name, value, now));
+        }
+    }
+
+    public void remove(String name, String value, Instant now) {
+        records.stream()
+                .filter(txtRecord ->
+                        txtRecord.name.equals(name) && txtRecord.value.equals(value) && txtRecord.existsAt(now))
+                .forEach(txtRecord -> txtRecord.removed = now);
+    }
+
+    /** Returns the TXT values that the provider has. */
+    public List<String> txtValues(String name, Instant now) {
+        return records.stream()
+                .filter(txtRecord -> txtRecord.name.equals(name) && txtRecord.existsAt(now))
+                .map(txtRecord -> txtRecord.value)
+                .toList();
+    }
+
+    /** Returns the TXT values that have reached the given server, or none for an unknown server. */
+    public List<String> txtValues(NameServer server, String name, Instant now) {
+        Duration delay = PROPAGATION_DELAYS.get(server);
+        return delay == null ? List.of() : txtValues(name, now.minus(delay));
+    }
+}

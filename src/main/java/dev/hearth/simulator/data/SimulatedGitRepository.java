@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.data;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The single repository on the simulated Git host. Access requires the world's lock. */
+public final class SimulatedGitRepository {
+    private final SortedMap<String, Head> heads = new TreeMap<>();
+    private int commitCount;
+
+    /**
+     * The head of a branch.
+     *
+     * @param pushedAt when it was pushed
+     */
+    public record Head(String commit, SortedMap<String, String> files, Instant pushedAt) {}
+
+    public SortedMap<String, String> headCommits() {
+        SortedMap<String, String> all = new TreeMap<>();
+        heads.forEach((branch, head) -> all.put(branch, head.commit()));
+        return all;
+    }
+
+    public Optional<Head> head(String branch) {
+        return Optional.ofNullable(heads.get(branch));
+    }
+
+    public String commit(String branch, Map<String, String> put, List<String> remove, Instant now) {
+        SortedMap<String, String> files =
+                new TreeMap<>(head(branch).map(Head::files).orElse(new TreeMap<>()));
+        SortedMap<String, String> before = new TreeMap<>(files);
+        files.putAll(put);
+        files.keySet().removeAll(remove);
+        if (heads.containsKey(branch) && files.equals(before)) {
+            return heads.get(branch).commit();
+        }
+        // The hash ignores file contents: sealed secrets differ on every run, and screenshots of Practice mode must be
+        // reproducible.
+        String commit = Sha256Digests.hex(
+                        ("commit " + ++commitCount + files.keySet()).getBytes(java.nio.charset.StandardCharsets.UTF_8))
+                .substring(0, 40);
+        heads.put(branch, new Head(commit, files, now));
+        return commit;
+    }
+}

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.data;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Minimal versions of the upstream manifests. They contain only the workloads that steps wait for, in upstream order.
+ */
+public final class SimulatedManifests {
+    private static final Map<String, List<String>> WORKLOADS = Map.of(
+            "/sealed-secrets/", List.of("Deployment kube-system sealed-secrets-controller"),
+            "/cert-manager/",
+                    List.of(
+                            "Deployment cert-manager cert-manager-cainjector",
+                            "Deployment cert-manager cert-manager",
+                            "Deployment cert-manager cert-manager-webhook"),
+            "/metallb/", List.of("Deployment metallb-system controller", "DaemonSet metallb-system speaker"),
+            "/argo-cd/",
+                    List.of(
+                            "Deployment argocd argocd-repo-server",
+                            "Deployment argocd argocd-server",
+                            "StatefulSet argocd argocd-application-controller"),
+            "/traefik/", List.of());
+
+    private SimulatedManifests() {}
+
+    /** Returns the content of a component's YAML file, or empty for any other file. */
+    public static Optional<String> forUrl(String url) {
+        return WORKLOADS.entrySet().stream()
+                .filter(entry -> url.contains(entry.getKey()) && url.matches(".*\\.ya?ml"))
+                .findFirst()
+                .map(entry -> entry.getValue().stream()
+                        .map(SimulatedManifests::workload)
+                        .collect(Collectors.joining("---\n")));
+    }
+
+    private static String workload(String text) {
+        String[] fields = text.split(" ", -1);
+        return """
+                apiVersion: apps/v1
+                kind: %1$s
+                metadata:
+                  name: %3$s
+                  namespace: %2$s
+                spec:
+                  selector: {matchLabels: {name: %3$s}}
+                  template: {spec: {containers: [{name: %3$s}]}}
+                """.formatted((Object[]) fields);
+    }
+}

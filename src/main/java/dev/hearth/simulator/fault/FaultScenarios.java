@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.fault;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.Certificates;
+import dev.hearth.domain.cluster.ClusterDraft.Git;
+import dev.hearth.domain.cluster.ClusterDraft.Platform;
+import dev.hearth.domain.cluster.ClusterDraft.Route53;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.simulator.data.SimulatedDnsRecords;
+import java.util.Optional;
+
+/**
+ * Defines where faults take effect and which plan settings they need, so that Practice users need not invent
+ * credentials.
+ */
+public final class FaultScenarios {
+    private static final String DOMAIN = "home.example.com";
+    /** The example key ID from the AWS documentation. */
+    private static final String KEY_ID = "AKIAIOSFODNN7EXAMPLE";
+
+    private static final String REPOSITORY = "git@git.example.com:home/cluster.git";
+
+    private FaultScenarios() {}
+
+    /**
+     * Returns a field on the page where a fault takes effect, or empty if the default plan encounters the fault anyway.
+     */
+    public static Optional<FieldPath> relatedField(SimulatedFault fault) {
+        return switch (fault) {
+            case DNS_KEY_READ_ONLY, SPLIT_HORIZON, ACME_RATE_LIMIT ->
+                Optional.of(FieldPath.of("certificates.provider"));
+            case GIT_HOST_KEY_CHANGED -> Optional.of(FieldPath.of("git.place"));
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the plan with the settings that a fault needs. Suitable values that the user entered are kept. */
+    public static ClusterDraft prepareDraft(SimulatedFault fault, ClusterDraft draft) {
+        Platform platform = draft.platform().isEnabled()
+                ? draft.platform()
+                : draft.platform().withScope("");
+        return switch (fault) {
+            case DNS_KEY_READ_ONLY, SPLIT_HORIZON, ACME_RATE_LIMIT ->
+                draft.withPlatform(platform.withCertificates(withRoute53(platform.certificates())));
+            case GIT_HOST_KEY_CHANGED -> draft.withPlatform(platform.withGit(withSshRepository(platform.git())));
+            default -> draft;
+        };
+    }
+
+    private static Certificates withRoute53(Certificates current) {
+        Route53 key = current.route53();
+        boolean served = SimulatedDnsRecords.ZONES.stream()
+                .anyMatch(zone -> ("." + current.domain().strip()).endsWith("." + zone.name()));
+        return new Certificates(
+                served ? current.domain() : DOMAIN,
+                current.email(),
+                "route53",
+                key.accessKeyId().isBlank() ? new Route53(KEY_ID, key.zone(), key.region()) : key,
+                current.rfc2136());
+    }
+
+    private static Git withSshRepository(Git current) {
+        return current.kind().strip().equals("ssh") && !current.location().isBlank()
+                ? current
+                : new Git("ssh", REPOSITORY, current.branch(), current.key(), current.user(), current.ca());
+    }
+}

@@ -1,0 +1,202 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.model;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.simulator.fault.SimulatedFault;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Simulates cert-manager: issuers register and certificates are signed. ACME certificates go through a
+ * CertificateRequest, an Order and a Challenge.
+ */
+final class SimulatedCertManager {
+    private static final Duration REGISTRATION_TIME = Duration.ofSeconds(2);
+    private static final Duration SIGNING_TIME = Duration.ofSeconds(2);
+    /** Time from order to certificate, as measured in the lab with Route 53. */
+    private static final Duration CHALLENGE_TIME = Duration.ofSeconds(60);
+
+    private static final Duration PRESENT_TIME = Duration.ofSeconds(3);
+    private static final Duration VALIDITY = Duration.ofDays(90);
+    /** The cert-manager default: renew in the last third of the validity period. */
+    private static final Duration RENEW_AFTER = Duration.ofDays(60);
+
+    private static final String FIELD_MANAGER = "cert-manager";
+    private final SimulatedCluster cluster;
+    private final SimulatedWorld world;
+    private final Map<String, Instant> issuanceStarts = new HashMap<>();
+    /** The state of each order when it was last written. */
+    private final Map<String, String> orderStates = new HashMap<>();
+
+    SimulatedCertManager(SimulatedCluster cluster, SimulatedWorld world) {
+        this.cluster = cluster;
+        this.world = world;
+    }
+
+    /** Returns whether calls to the webhook reach something else. */
+    boolean isWebhookMisrouted() {
+        return world.hasFault(SimulatedFault.WRONG_WEBHOOK);
+    }
+
+    void tick(Instant now) {
+        if (!SimulatedControllers.isReady(CertManagerManifests.CONTROLLER, cluster, now)) {
+            return;
+        }
+        List<LiveObject> certificates = listByKind("Certificate", now);
+        issuanceStarts
+                .keySet()
+                .retainAll(certificates.stream().map(LiveObject::uid).toList());
+        orderStates.keySet().retainAll(issuanceStarts.keySet());
+        List.copyOf(cluster.objects().keySet()).stream()
+                .filter(ref -> SimulatedAcmeOrder.KINDS.contains(ref.kind())
+                        && certificates.stream()
+                                .noneMatch(each -> SimulatedAcmeOrder.of(each).owns(ref)))
+                .forEach(cluster.objectStore()::delete);
+        certificates.forEach(certificate -> issue(certificate, now));
+    }
+
+    Optional<Map<String, Object>> status(LiveObject object, Instant now) {
+        if (!SimulatedControllers.isReady(CertManagerManifests.CONTROLLER, cluster, now)) {
+            return Optional.empty();
+        }
+        boolean isCertificate = object.ref().kind().equals("Certificate");
+        boolean ready = isCertificate ? isSigned(object) : isRegistered(object, now);
+        Map<String, Object> condition = Map.of(
+                "type",
+                "Ready",
+                "status",
+                ready ? "True" : "False",
+                "reason",
+                ready ? "Ready" : "Pending",
+                "message",
+                "",
+                "observedGeneration",
+                object.generation());
+        return Optional.of(
+                !isCertificate || !ready
+                        ? Map.of("conditions", List.of(condition))
+                        : Map.of(
+                                "conditions",
+                                List.of(condition),
+                                "revision",
+                                1,
+                                "notAfter",
+                                signedAt(object, now).plus(VALIDITY).toString(),
+                                "renewalTime",
+                                signedAt(object, now).plus(RENEW_AFTER).toString()));
+    }
+
+    private Instant signedAt(LiveObject certificate, Instant now) {
+        return cluster.age(tlsSecret(certificate, now).ref(), now)
+                .map(now::minus)
+                .orElse(now)
+                .truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private boolean isRenewalDue(LiveObject certificate, Instant now) {
+        return !now.isBefore(signedAt(certificate, now).plus(RENEW_AFTER));
+    }
+
+    private List<LiveObject> listByKind(String kind, Instant now) {
+        return cluster.objects().values().stream()
+                .filter(manifest -> manifest.ref().kind().equals(kind))
+                .map(manifest -> SimulatedClusterObjects.withMetadata(manifest, cluster, now))
+                .toList();
+    }
+
+    private void issue(LiveObject certificate, Instant now) {
+        Optional<LiveObject> issuer = listByKind("ClusterIssuer", now).stream()
+                .filter(each -> each.ref().name().equals(issuerName(certificate)))
+                .findFirst();
+        if ((isSigned(certificate) && !isRenewalDue(certificate, now))
+                || issuer.filter(each -> isRegistered(each, now)).isEmpty()) {
+            return;
+        }
+        Duration elapsed = Duration.between(issuanceStarts.computeIfAbsent(certificate.uid(), uid -> now), now);
+        boolean acme = issuer.get().text("spec", "acme", "server").isPresent();
+        SimulatedAcmeOrder order = SimulatedAcmeOrder.of(certificate);
+        if (acme && !order.hasFailed(cluster)) {
+            boolean limited = world.hasFault(SimulatedFault.ACME_RATE_LIMIT)
+                    && issuer.get().ref().name().endsWith("-production");
+            boolean forbidden = world.hasFault(SimulatedFault.DNS_KEY_READ_ONLY);
+            String state = limited + " " + forbidden + " " + (elapsed.compareTo(PRESENT_TIME) >= 0);
+            if (!state.equals(orderStates.put(certificate.uid(), state)) || !order.isRequested(cluster)) {
+                order.objectsAt(elapsed, PRESENT_TIME, limited, forbidden, now)
+                        .forEach(each -> cluster.objectStore().forceApply(each, FIELD_MANAGER, now));
+            }
+        }
+        boolean validated = !acme || !world.hasFault(SimulatedFault.DNS_KEY_READ_ONLY);
+        if (validated && !order.hasFailed(cluster) && elapsed.compareTo(acme ? CHALLENGE_TIME : SIGNING_TIME) >= 0) {
+            issuanceStarts.remove(certificate.uid());
+            order.remove(cluster);
+            cluster.objectStore().forceApply(tlsSecret(certificate, now), FIELD_MANAGER, now);
+        }
+    }
+
+    /** An ACME issuer gets its account after a delay. A CA issuer also needs its own certificate. */
+    private boolean isRegistered(LiveObject issuer, Instant now) {
+        boolean oldEnough = cluster.age(issuer.ref(), now)
+                .filter(age -> age.compareTo(REGISTRATION_TIME) >= 0)
+                .isPresent();
+        return oldEnough
+                && issuer.text("spec", "ca", "secretName")
+                        .map(name -> cluster.objects()
+                                .containsKey(new ObjectRef("v1", "Secret", CertManagerManifests.NAMESPACE, name)))
+                        .orElse(true);
+    }
+
+    private boolean isSigned(LiveObject certificate) {
+        KubernetesManifest secret =
+                cluster.objects().get(tlsSecret(certificate, Instant.EPOCH).ref());
+        return secret != null
+                && issuerName(certificate)
+                        .equals(new LiveObject(secret.ref(), YamlDocuments.mutableContent(secret))
+                                .stringMap("metadata", "annotations")
+                                .get("cert-manager.io/issuer-name"));
+    }
+
+    private static String issuerName(LiveObject certificate) {
+        return certificate.text("spec", "issuerRef", "name").orElse("");
+    }
+
+    private static KubernetesManifest tlsSecret(LiveObject certificate, Instant now) {
+        String body = "practice certificate of " + certificate.ref() + " by " + issuerName(certificate) + " at " + now;
+        String pem = "-----BEGIN CERTIFICATE-----\n" + base64(body) + "\n-----END CERTIFICATE-----\n";
+        return YamlDocuments.toManifest(Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Secret",
+                "type",
+                "kubernetes.io/tls",
+                "metadata",
+                Map.of(
+                        "name",
+                        certificate.text("spec", "secretName").orElse(""),
+                        "namespace",
+                        certificate.ref().namespace(),
+                        "annotations",
+                        Map.of(
+                                "cert-manager.io/issuer-name",
+                                issuerName(certificate),
+                                "cert-manager.io/issuer-kind",
+                                "ClusterIssuer")),
+                "data",
+                Map.of("tls.crt", base64(pem), "tls.key", base64("practice"))));
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.US_ASCII));
+    }
+}

@@ -1,0 +1,378 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.model;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.simulator.data.Sha256Digests;
+import dev.hearth.simulator.data.SimulatedCertificate;
+import dev.hearth.simulator.data.SimulatedGitRepository;
+import dev.hearth.simulator.data.SimulatedObjectStore;
+import dev.hearth.simulator.fault.SimulatedFault;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The Kubernetes cluster of the simulated nodes: members, etcd quorum, objects and certificates. Access requires the
+ * world's lock.
+ */
+public final class SimulatedCluster {
+    private static final Duration REGISTRATION_TIME = Duration.ofSeconds(2);
+    private static final Duration READY_TIME = Duration.ofSeconds(6);
+    private static final Duration PROMOTION_TIME = Duration.ofSeconds(7);
+    /** The node-monitor-grace-period of kube-controller-manager. */
+    private static final Duration NODE_MONITOR_GRACE_PERIOD = Duration.ofSeconds(50);
+
+    private static final String CA = "cHJhY3RpY2UgQ0E=";
+    private static final String CA_HASH = Sha256Digests.hex(Base64.getDecoder().decode(CA));
+    private final SimulatedWorld world;
+    private final SimulatedKubeVip kubeVip;
+    private final SimulatedSealedSecrets sealedSecrets;
+    private final SimulatedCertManager certManager;
+    private final SimulatedArgoCd argoCd;
+    private final SimulatedGitRepository git = new SimulatedGitRepository();
+    private final SimulatedNodeObjects nodeObjects = new SimulatedNodeObjects(this);
+    private final SimulatedPods pods = new SimulatedPods(this);
+    private final SimulatedServiceLb serviceLb = new SimulatedServiceLb(this);
+    private final Map<SimulatedNode, Member> members = new LinkedHashMap<>();
+    /** Servers from a restored snapshot that are no longer etcd members but still have Node objects. */
+    private final Map<SimulatedNode, Member> absent = new LinkedHashMap<>();
+
+    private final SimulatedObjectStore objectStore = new SimulatedObjectStore();
+    private final Set<String> certificateSans = new LinkedHashSet<>();
+    private String agentPassword = "";
+
+    /**
+     * A cluster member.
+     *
+     * @param disk the disk with which it joined; a node with a different disk is not the same member
+     * @param lastHeartbeat when its kubelet last reported
+     */
+    private record Member(boolean first, boolean isServer, int disk, Instant joined, Instant lastHeartbeat) {}
+
+    /** The content of etcd at one point in time. */
+    record EtcdState(SimulatedObjectStore objects, Map<SimulatedNode, Member> nodes) {}
+
+    SimulatedCluster(SimulatedWorld world) {
+        this.world = world;
+        this.kubeVip = new SimulatedKubeVip(this);
+        this.sealedSecrets = new SimulatedSealedSecrets(this);
+        this.certManager = new SimulatedCertManager(this, world);
+        this.argoCd = new SimulatedArgoCd(this);
+    }
+
+    SimulatedCertManager certManager() {
+        return certManager;
+    }
+
+    SimulatedSealedSecrets sealedSecrets() {
+        return sealedSecrets;
+    }
+
+    SimulatedArgoCd argoCd() {
+        return argoCd;
+    }
+
+    public SimulatedGitRepository git() {
+        return git;
+    }
+
+    public SimulatedKubeVip kubeVip() {
+        return kubeVip;
+    }
+
+    /** Returns when a fault was injected, or empty if it is not active. */
+    Optional<Instant> faultSince(SimulatedFault fault) {
+        return world.faultSince(fault);
+    }
+
+    public Map<ObjectRef, KubernetesManifest> objects() {
+        return objectStore.all();
+    }
+
+    public SimulatedObjectStore objectStore() {
+        return objectStore;
+    }
+
+    /** Returns the time since an object last changed, or empty if it does not exist. */
+    Optional<Duration> age(ObjectRef ref, Instant now) {
+        return objectStore.age(ref, now);
+    }
+
+    String caHash() {
+        return CA_HASH;
+    }
+
+    /** Returns the server token in its full form, {@code K10<CA hash>::server:<password>}. */
+    String token() {
+        return "K10" + CA_HASH + "::server:practice";
+    }
+
+    /**
+     * Returns the token with which agents join. This is the server token if the first server was given no agent token.
+     */
+    String agentToken() {
+        return agentPassword.isEmpty() ? token() : "K10" + CA_HASH + "::node:" + agentPassword;
+    }
+
+    /** Sets the agent password from the flags of the server that initializes the cluster. */
+    void setAgentPassword(String password) {
+        agentPassword = password;
+    }
+
+    /**
+     * Returns a kubeconfig with one server's admin certificate. Parsers ignore the text that follows the certificate.
+     */
+    public String kubeconfig(String server, SimulatedCertificate certificate) {
+        return """
+                apiVersion: v1
+                clusters:
+                - cluster:
+                    certificate-authority-data: %s
+                    server: https://127.0.0.1:6443
+                  name: default
+                contexts:
+                - context:
+                    cluster: default
+                    user: default
+                  name: default
+                current-context: default
+                kind: Config
+                preferences: {}
+                users:
+                - name: default
+                  user:
+                    client-certificate-data: %s
+                    client-key-data: cHJhY3RpY2U=
+                """.formatted(
+                CA, Base64.getEncoder().encodeToString((certificate.pem() + server).getBytes(StandardCharsets.UTF_8)));
+    }
+
+    /** Adds a node whose k3s has started. Does nothing for an existing member. */
+    public void admit(SimulatedNode node, Instant now) {
+        absent.remove(node);
+        if (members.putIfAbsent(
+                        node, new Member(members.isEmpty(), node.service().isServer(), node.diskId(), now, now))
+                == null) {
+            nodeObjects.register(node, now);
+        }
+    }
+
+    EtcdState captureState() {
+        return new EtcdState(objectStore.copy(), new LinkedHashMap<>(members));
+    }
+
+    /**
+     * Resets the cluster to one server with the given state. The other servers are no longer members; agents whose Node
+     * exists keep running.
+     */
+    void resetTo(SimulatedNode node, EtcdState state, Instant now) {
+        members.clear();
+        absent.clear();
+        state.nodes().forEach((each, member) -> (member.isServer() ? absent : members).put(each, member));
+        absent.remove(node);
+        members.put(node, new Member(true, true, node.diskId(), now, now));
+        objectStore.restoreFrom(state.objects());
+    }
+
+    int absentServerCount() {
+        return absent.size();
+    }
+
+    boolean exists() {
+        return !members.isEmpty();
+    }
+
+    /** Simulates {@code kubectl delete node}, which removes the Node and the etcd member. */
+    void removeNode(SimulatedNode node) {
+        members.remove(node);
+        absent.remove(node);
+        nodeObjects.removeState(node.name());
+    }
+
+    /** Deletes the cluster if no node has its data any more. */
+    void resetIfNoDataLeft() {
+        if (members.keySet().stream().noneMatch(SimulatedNode::hasK3sData)) {
+            List.copyOf(members.keySet()).forEach(this::removeNode);
+            List.copyOf(objectStore.all().keySet()).forEach(objectStore::delete);
+            kubeVip.reset();
+            certificateSans.clear();
+        }
+    }
+
+    SimulatedNodeObjects nodeObjects() {
+        return nodeObjects;
+    }
+
+    SimulatedPods pods() {
+        return pods;
+    }
+
+    Optional<SimulatedNode> findMember(String name) {
+        return Stream.concat(members.keySet().stream(), absent.keySet().stream())
+                .filter(node -> node.name().equals(name))
+                .findFirst();
+    }
+
+    boolean isMember(SimulatedNode node) {
+        Member member = members.get(node);
+        return member != null && member.disk() == node.diskId();
+    }
+
+    /** Returns whether the cluster still has a different machine under this node's name. */
+    boolean isReplaced(SimulatedNode node) {
+        return members.containsKey(node) && !isMember(node);
+    }
+
+    /** Returns the registered control-plane nodes in the order in which they joined. */
+    List<SimulatedNode> servers(Instant now) {
+        return members.keySet().stream()
+                .filter(node -> isServer(node) && isRegistered(node, now))
+                .toList();
+    }
+
+    /** Returns whether a firewall blocks pod traffic between two nodes. The nodes themselves can still communicate. */
+    boolean isPodTrafficBlocked(SimulatedNode first, SimulatedNode other) {
+        return new SimulatedRemediation(world, first).blocksPodTrafficFrom(other)
+                || new SimulatedRemediation(world, other).blocksPodTrafficFrom(first);
+    }
+
+    /** Returns whether any member has power. Pods keep running without an API server. */
+    boolean isAnyNodePowered(Instant now) {
+        return members.keySet().stream().anyMatch(node -> node.isUp(now));
+    }
+
+    boolean isUp(SimulatedNode node, Instant now) {
+        return node.isUp(now) && node.service().isRunning();
+    }
+
+    public boolean isReady(SimulatedNode node, Instant now) {
+        return isUp(node, now) && !now.isBefore(node.service().since().plus(READY_TIME));
+    }
+
+    /** Returns whether etcd has a learner. It accepts only one at a time. */
+    boolean hasLearner(Instant now) {
+        return members.keySet().stream().anyMatch(node -> isServer(node) && !isVoter(node, now));
+    }
+
+    /** Returns the server whose API responds at an address. This requires etcd quorum. */
+    public Optional<SimulatedNode> findApiServer(Ipv4 address, Instant now) {
+        Optional<SimulatedNode> holder = kubeVip.findHolder(address, now).or(() -> world.findNode(address));
+        return holder.filter(node -> node.service().isServer() && isUp(node, now) && hasQuorum(now));
+    }
+
+    void tick(Instant now) {
+        members.replaceAll((node, member) -> isUp(node, now)
+                ? new Member(member.first(), member.isServer(), member.disk(), member.joined(), now)
+                : member);
+        kubeVip.tick(now);
+        pods.tick(now);
+        serviceLb.tick(now);
+        sealedSecrets.tick(now);
+        certManager.tick(now);
+        argoCd.tick(now);
+    }
+
+    public List<KubernetesNode> nodes(Instant now) {
+        List<KubernetesNode> all = new ArrayList<>();
+        members.forEach((node, member) -> {
+            if (isRegistered(node, now)) {
+                all.add(status(node, member, now));
+            }
+        });
+        absent.forEach((node, member) -> all.add(status(node, member, now)));
+        return all;
+    }
+
+    /**
+     * Returns the SANs of the servers' shared certificate. The dynamic listener of k3s accumulates the names that each
+     * server requests and never removes any.
+     */
+    List<String> sans() {
+        certificateSans.addAll(
+                List.of("10.43.0.1", "127.0.0.1", "kubernetes", "kubernetes.default.svc.cluster.local", "localhost"));
+        members.keySet().forEach(node -> {
+            certificateSans.add(node.name());
+            certificateSans.add(node.address().toString());
+            certificateSans.addAll(node.service().flags().values().getOrDefault("tls-san", List.of()));
+        });
+        return List.copyOf(certificateSans);
+    }
+
+    /** Discards the certificate. The next one has only the names that the servers request at that time. */
+    void regenerateCertificate() {
+        certificateSans.clear();
+    }
+
+    /**
+     * Returns whether a node's etcd finds a majority at startup. A node that is not yet a member relies on the running
+     * ones.
+     */
+    boolean canReachQuorum(SimulatedNode node, Instant now) {
+        List<SimulatedNode> voters =
+                members.keySet().stream().filter(each -> isVoter(each, now)).toList();
+        return !voters.contains(node)
+                || voters.stream()
+                                .filter(each -> each.isUp(now) && each.service().isStartingOrRunning())
+                                .count()
+                        >= voters.size() / 2 + 1;
+    }
+
+    private boolean hasQuorum(Instant now) {
+        List<SimulatedNode> voters =
+                members.keySet().stream().filter(node -> isVoter(node, now)).toList();
+        long alive = voters.stream().filter(node -> isUp(node, now)).count();
+        return alive >= voters.size() / 2 + 1;
+    }
+
+    private boolean isServer(SimulatedNode node) {
+        Member member = members.get(node);
+        return member != null && member.isServer();
+    }
+
+    private boolean isRegistered(SimulatedNode node, Instant now) {
+        Member member = members.get(node);
+        return member != null && !now.isBefore(member.joined().plus(REGISTRATION_TIME));
+    }
+
+    private boolean isVoter(SimulatedNode node, Instant now) {
+        Member member = members.get(node);
+        return member != null
+                && member.isServer()
+                && (member.first() || !now.isBefore(member.joined().plus(PROMOTION_TIME)));
+    }
+
+    private KubernetesNode status(SimulatedNode node, Member member, Instant now) {
+        boolean lost = Duration.between(member.lastHeartbeat(), now).compareTo(NODE_MONITOR_GRACE_PERIOD) > 0;
+        String ready = lost ? "Unknown" : isUp(node, now) && !isReady(node, now) ? "False" : "True";
+        Map<String, String> conditions =
+                new TreeMap<>(Map.of("Ready", ready, "MemoryPressure", "False", "DiskPressure", "False"));
+        Map<String, String> labels = new TreeMap<>(Map.of("kubernetes.io/hostname", node.name()));
+        if (member.isServer()) {
+            conditions.put("EtcdIsVoter", absent.containsKey(node) || isVoter(node, now) ? "True" : "False");
+            labels.put("node-role.kubernetes.io/control-plane", "true");
+            labels.put("node-role.kubernetes.io/etcd", "true");
+        }
+        if (!nodeObjects.isSchedulable(node.name())) {
+            labels.put(KubernetesNode.LEAVING_LABEL, "true");
+        }
+        return new KubernetesNode(
+                node.name(), conditions, List.of(node.address().toString()), version(node), labels);
+    }
+
+    private static String version(SimulatedNode node) {
+        return node.service().version();
+    }
+}

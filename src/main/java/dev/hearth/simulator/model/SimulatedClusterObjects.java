@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.model;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.simulator.data.SimulatedObjectStore;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Access to the objects of the simulated cluster, which are stored as they were applied. */
+public final class SimulatedClusterObjects implements KubernetesObjects {
+    private final Server server;
+
+    public SimulatedClusterObjects(Server server) {
+        this.server = server;
+    }
+
+    /** The API server that handles requests at the client's address. */
+    @FunctionalInterface
+    public interface Server {
+        <T> T call(Request<T> request) throws ProblemException, InterruptedException;
+    }
+
+    @FunctionalInterface
+    public interface Request<T> {
+        T execute(SimulatedCluster cluster, SimulatedNode node, Instant now) throws ProblemException;
+    }
+
+    @Override
+    public Optional<LiveObject> get(ObjectRef ref) throws ProblemException, InterruptedException {
+        return server.call((cluster, node, now) -> SimulatedNodeObjects.isNode(ref)
+                ? cluster.nodeObjects().get(ref.name(), now)
+                : Optional.ofNullable(cluster.objects().get(ref)).map(existing -> withStatus(existing, cluster, now)));
+    }
+
+    @Override
+    public List<LiveObject> list(String apiVersion, String kind, String namespace, String labels)
+            throws ProblemException, InterruptedException {
+        return server.call((cluster, node, now) -> Stream.concat(
+                        cluster.objects().values().stream()
+                                .filter(manifest -> manifest.ref().kind().equals(kind))
+                                .map(existing -> withStatus(existing, cluster, now)),
+                        kind.equals("Pod")
+                                ? Stream.concat(
+                                        SimulatedRegistry.findWaitingPod(cluster, now).stream(),
+                                        cluster.pods().all(now).stream())
+                                : Stream.empty())
+                .filter(object -> object.ref().apiVersion().equals(apiVersion))
+                .filter(object ->
+                        namespace.isEmpty() || object.ref().namespace().equals(namespace))
+                .filter(object -> matchesSelector(object, labels))
+                .toList());
+    }
+
+    @Override
+    public void dryRunApply(KubernetesManifest manifest) throws ProblemException, InterruptedException {
+        server.call((cluster, node, now) -> {
+            SimulatedAdmission.admit(manifest, cluster, node, now);
+            return manifest;
+        });
+    }
+
+    @Override
+    public void annotate(ObjectRef ref, Map<String, String> annotations) throws ProblemException, InterruptedException {
+        server.call((cluster, node, now) -> {
+            if (!cluster.objects().containsKey(ref)) {
+                throw Problem.blocking(
+                                ProblemCode.API_REJECTED, Map.of("address", "practice", "object", ref.toString()))
+                        .withDetail("not found")
+                        .asException();
+            }
+            Map<String, Object> metadata = new LinkedHashMap<>(Map.of("name", ref.name(), "annotations", annotations));
+            if (!ref.namespace().isEmpty()) {
+                metadata.put("namespace", ref.namespace());
+            }
+            cluster.objectStore()
+                    .patch(
+                            YamlDocuments.toManifest(new LinkedHashMap<>(
+                                    Map.of("apiVersion", ref.apiVersion(), "kind", ref.kind(), "metadata", metadata))),
+                            now);
+            return ref;
+        });
+    }
+
+    @Override
+    public void delete(ObjectRef ref) throws ProblemException, InterruptedException {
+        server.call((cluster, node, now) -> {
+            if (SimulatedNodeObjects.isNode(ref)) {
+                cluster.nodeObjects().delete(ref.name(), now);
+            } else if (SimulatedPods.isPod(ref.apiVersion(), ref.kind())) {
+                cluster.pods().delete(ref, now);
+            } else {
+                cluster.objectStore().delete(ref);
+            }
+            return ref;
+        });
+    }
+
+    /** No simulated object has a finalizer. */
+    @Override
+    public void forceDelete(ObjectRef ref) throws ProblemException, InterruptedException {
+        delete(ref);
+    }
+
+    @Override
+    public void cordon(String name) throws ProblemException, InterruptedException {
+        setSchedulable(name, false);
+    }
+
+    @Override
+    public void uncordon(String name) throws ProblemException, InterruptedException {
+        setSchedulable(name, true);
+    }
+
+    private void setSchedulable(String name, boolean schedulable) throws ProblemException, InterruptedException {
+        server.call((cluster, node, now) -> {
+            if (cluster.findMember(name).isEmpty()) {
+                throw Problem.blocking(
+                                ProblemCode.API_REJECTED, Map.of("address", "practice", "object", "Node " + name))
+                        .withDetail("not found")
+                        .asException();
+            }
+            cluster.nodeObjects().setSchedulable(name, schedulable);
+            return name;
+        });
+    }
+
+    @Override
+    public void evict(ObjectRef pod) throws ProblemException, InterruptedException {
+        server.call((cluster, node, now) -> {
+            cluster.pods().delete(pod, now);
+            return pod;
+        });
+    }
+
+    private static LiveObject withStatus(KubernetesManifest manifest, SimulatedCluster cluster, Instant now) {
+        LiveObject object = withMetadata(manifest, cluster, now);
+        Map<String, Object> content = new LinkedHashMap<>(object.content());
+        SimulatedControllers.status(object, cluster, now).ifPresent(status -> {
+            Map<String, Object> observed = new LinkedHashMap<>(status);
+            observed.put("observedGeneration", object.generation());
+            content.put("status", observed);
+        });
+        return new LiveObject(manifest.ref(), content);
+    }
+
+    /** Returns the object with the metadata that the API server adds. A recreated object gets a new UID. */
+    static LiveObject withMetadata(KubernetesManifest manifest, SimulatedCluster cluster, Instant now) {
+        Map<String, Object> content = YamlDocuments.mutableContent(manifest);
+        SimulatedObjectStore.Lifecycle life = cluster.objectStore().lifecycle(manifest.ref(), now);
+        Map<String, Object> metadata = YamlDocuments.mappingAt(content, "metadata");
+        metadata.putIfAbsent("uid", manifest.ref() + " " + life.created());
+        metadata.put("generation", life.generation());
+        metadata.put("resourceVersion", String.valueOf(life.changed().toEpochMilli()));
+        metadata.put("creationTimestamp", life.created().toString());
+        return new LiveObject(manifest.ref(), content);
+    }
+
+    /** Supports only equality and existence selectors, which are all that Hearth uses. */
+    private static boolean matchesSelector(LiveObject object, String labels) {
+        Map<String, String> objectLabels = object.stringMap("metadata", "labels");
+        return Stream.of(labels.split(",", -1)).filter(term -> !term.isEmpty()).allMatch(term -> {
+            int equals = term.indexOf('=');
+            return equals < 0
+                    ? objectLabels.containsKey(term)
+                    : term.substring(equals + 1).equals(objectLabels.get(term.substring(0, equals)));
+        });
+    }
+}

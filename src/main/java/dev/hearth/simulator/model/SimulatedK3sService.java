@@ -1,0 +1,368 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.model;
+
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.node.K3sConfig;
+import dev.hearth.node.K3sFlags;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.simulator.data.SimulatedCertificate;
+import dev.hearth.simulator.fault.SimulatedFault;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The k3s service of one node, as systemd sees it. It starts, contacts the server that it joins, and is restarted every
+ * 5 s while that fails (Restart=always and RestartSec=5s in the k3s unit).
+ */
+public final class SimulatedK3sService {
+    private static final Duration RESTART_DELAY = Duration.ofSeconds(5);
+    private static final Duration FAILURE_DELAY = Duration.ofSeconds(2);
+    private static final Duration CLUSTER_INIT_TIME = Duration.ofSeconds(8);
+    private static final Duration JOIN_TIME = Duration.ofSeconds(11);
+    private static final Duration MEMBER_START_TIME = Duration.ofSeconds(5);
+    private static final Duration SLOW_JOIN_DELAY = Duration.ofMinutes(2);
+    private static final int MAX_JOURNAL_LINES = 200;
+    private final SimulatedNode node;
+    private final SimulatedWorld world;
+    private final Deque<String> journal = new ArrayDeque<>();
+    private String unit = "";
+    private Phase phase = Phase.STOPPED;
+    private Instant since = Instant.MIN;
+    private Instant processStart = Instant.MIN;
+    private int restarts;
+    private boolean enabled;
+    /** The flags with which the service was last started. */
+    private K3sFlags flags = K3sFlags.none();
+
+    private String command = "server";
+    private String version = "";
+    /** Whether the service is restarted when it exits. */
+    private boolean autoRestart = true;
+
+    private SimulatedCertificate certificate = SimulatedCertificate.NONE;
+
+    private enum Phase {
+        STOPPED,
+        STARTING,
+        /** Failed and waiting to be restarted. */
+        RESTARTING,
+        RUNNING
+    }
+
+    SimulatedK3sService(SimulatedNode node, SimulatedWorld world) {
+        this.node = node;
+        this.world = world;
+    }
+
+    /** Creates and enables the unit. */
+    public void install(String name) {
+        unit = name;
+        enabled = true;
+        command = isServer() ? "server" : "agent";
+    }
+
+    /** Simulates a manual edit of the unit's command line. */
+    public void setCommand(String value) {
+        command = value;
+    }
+
+    /** Returns the version of the running process, even if the binary has since been replaced. */
+    public String version() {
+        return version;
+    }
+
+    K3sFlags flags() {
+        return flags;
+    }
+
+    /** Returns the arguments that k3s publishes in an annotation on its Node. */
+    String nodeArgsAnnotation() {
+        return SimulatedK3sSettings.nodeArgsAnnotation(isServer() ? "server" : "agent", flags);
+    }
+
+    String describeProcess(String name) {
+        boolean active = name.equals(unit) && (phase == Phase.STARTING || phase == Phase.RUNNING);
+        return new SimulatedK3sSettings(node, command)
+                .describeProcess(name, active ? Optional.of(processStart) : Optional.empty(), certificate);
+    }
+
+    /** Replaces the certificate, to simulate a service that has not been restarted for a long time. */
+    void setCertificate(SimulatedCertificate value) {
+        certificate = value;
+    }
+
+    /**
+     * Simulates {@code systemctl disable} and a drop-in with Restart=no: the service keeps running but stays stopped
+     * once it exits.
+     */
+    void disableAutoRestart() {
+        enabled = false;
+        autoRestart = false;
+    }
+
+    void enableAutoRestart() {
+        autoRestart = true;
+    }
+
+    void stop() {
+        phase = Phase.STOPPED;
+    }
+
+    /** Stops the service and removes its unit. */
+    void remove() {
+        stop();
+        enabled = false;
+        autoRestart = true;
+        unit = "";
+        certificate = SimulatedCertificate.NONE;
+    }
+
+    /** k3s exits when etcd reports that this server is no longer a member. If restarted, it tries to join again. */
+    void onRemovedFromEtcd(Instant now) {
+        if (isServer() && isRunning()) {
+            log("level=info msg=\"This node has been removed from the cluster\"");
+            phase = autoRestart ? Phase.RESTARTING : Phase.STOPPED;
+            since = now;
+            node.setEtcdData(false);
+        }
+    }
+
+    void setEnabled(boolean enable) {
+        enabled = enable;
+    }
+
+    /** Returns the unit name, or an empty string if k3s is not installed. */
+    String unit() {
+        return unit;
+    }
+
+    boolean isRunning() {
+        return phase == Phase.RUNNING;
+    }
+
+    boolean isStartingOrRunning() {
+        return phase == Phase.STARTING || isRunning();
+    }
+
+    Instant since() {
+        return since;
+    }
+
+    boolean isServer() {
+        return unit.equals(K3sPaths.SERVER_UNIT);
+    }
+
+    /** Simulates {@code systemctl start}, which does nothing if the service is running or starting. */
+    public void start(Instant now) {
+        restarts = 0;
+        if (phase == Phase.STOPPED || phase == Phase.RESTARTING) {
+            startProcess(now);
+        }
+    }
+
+    void restart(Instant now) {
+        restarts = 0;
+        startProcess(now);
+    }
+
+    void powerOff() {
+        phase = Phase.STOPPED;
+    }
+
+    /** Starts the service if its unit is enabled. */
+    void onBoot(Instant now) {
+        restarts = 0;
+        if (enabled) {
+            startProcess(now);
+        }
+    }
+
+    String unitProperties(String name) {
+        boolean installed = name.equals(unit);
+        String active = !installed
+                ? "inactive"
+                : switch (phase) {
+                    case STOPPED -> "inactive";
+                    case STARTING, RESTARTING -> "activating";
+                    case RUNNING -> "active";
+                };
+        String sub = !installed
+                ? "dead"
+                : switch (phase) {
+                    case STOPPED -> "dead";
+                    case STARTING -> "start";
+                    case RESTARTING -> "auto-restart";
+                    case RUNNING -> "running";
+                };
+        return "LoadState=%s\nUnitFileState=%s\nActiveState=%s\nSubState=%s\nResult=%s\nNRestarts=%d\nActiveEnterTimestamp=%s\n"
+                .formatted(
+                        installed ? "loaded" : "not-found",
+                        installed ? (enabled ? "enabled" : "disabled") : "",
+                        active,
+                        sub,
+                        phase == Phase.RESTARTING ? "exit-code" : "success",
+                        installed ? restarts : 0,
+                        installed && isRunning() ? since : "");
+    }
+
+    List<String> journal(int lines) {
+        List<String> all = new ArrayList<>(journal);
+        return all.subList(Math.max(0, all.size() - lines), all.size());
+    }
+
+    Optional<K3sConfig> config() {
+        return node.file(K3sPaths.CONFIG).flatMap(file -> K3sConfig.parse(file.text()));
+    }
+
+    void tick(Instant now) {
+        if (phase == Phase.RESTARTING && !now.isBefore(since.plus(RESTART_DELAY))) {
+            restarts++;
+            startProcess(now);
+        }
+        if (phase != Phase.STARTING || now.isBefore(since.plus(FAILURE_DELAY))) {
+            return;
+        }
+        boolean joining = needsToJoin();
+        if (joining && losesPowerDuringJoin() && !now.isBefore(since.plusSeconds(5))) {
+            node.powerOff();
+            return;
+        }
+        Optional<String> error = findStartupError(now);
+        if (error.isPresent()) {
+            log("level=fatal msg=\"" + error.get() + "\"");
+            phase = Phase.RESTARTING;
+            since = now;
+        } else if (!now.isBefore(since.plus(startupTime(joining)))
+                && world.cluster().canReachQuorum(node, now)) {
+            finishStartup(now, joining);
+        }
+    }
+
+    private void startProcess(Instant now) {
+        phase = Phase.STARTING;
+        since = now;
+        processStart = now;
+        version = SimulatedArtifacts.installedK3sVersion(node);
+        flags = new SimulatedK3sSettings(node, command).read().orElse(flags);
+        log("level=info msg=\"Starting k3s\"");
+    }
+
+    /** A node that neither joins nor is a member initializes a cluster. A second cluster is not simulated. */
+    private void finishStartup(Instant now, boolean joined) {
+        phase = Phase.RUNNING;
+        since = now;
+        certificate = certificate.afterStart(isServer(), now);
+        SimulatedCluster cluster = world.cluster();
+        if (!joined && !cluster.isMember(node) && cluster.exists()) {
+            log("level=info msg=\"a second cluster begins here\"");
+            return;
+        }
+        if (!cluster.exists()) {
+            cluster.setAgentPassword(agentToken());
+        }
+        cluster.admit(node, now);
+        node.setK3sData(true);
+        if (isServer()) {
+            node.setEtcdData(true);
+            write(K3sPaths.TOKEN, cluster.token() + "\n");
+            write(K3sPaths.AGENT_TOKEN, cluster.agentToken() + "\n");
+            write(K3sPaths.KUBECONFIG, cluster.kubeconfig(node.name(), certificate));
+        }
+        log("level=info msg=\"k3s is up and running\"");
+    }
+
+    /** Returns the k3s error message that explains why the service cannot start, if any (docs/facts.md, Messages). */
+    private Optional<String> findStartupError(Instant now) {
+        Optional<K3sConfig> config = config();
+        if (node.file(K3sPaths.BINARY).isEmpty()) {
+            return Optional.of("Failed at step EXEC spawning " + K3sPaths.BINARY + ": No such file or directory");
+        }
+        if (config.isEmpty()) {
+            return Optional.of("invalid configuration file");
+        }
+        if (SimulatedRemediation.hasFault(world, node, SimulatedFault.NO_MEMORY_CGROUP)) {
+            return Optional.of(
+                    "failed to find memory cgroup (v2), you may need to add \\\"cgroup_memory=1 cgroup_enable=memory\\\" to your linux cmdline");
+        }
+        SimulatedCluster cluster = world.cluster();
+        if (isServer() && node.hasEtcdData() && !cluster.isMember(node)) {
+            return Optional.of(
+                    "etcd: the member has been permanently removed from the cluster; data-dir used by this member must be removed");
+        }
+        if (!needsToJoin()) {
+            return Optional.empty();
+        }
+        String server = config.get().values().getOrDefault("server", "");
+        if (Ipv4.parse(server.replaceAll("https://|:[0-9]+$", ""))
+                .flatMap(address -> cluster.findApiServer(address, now))
+                .isEmpty()) {
+            return Optional.of("failed to get CA certs: Get \\\"" + server
+                    + "/cacerts\\\": dial tcp: connect: connection refused");
+        }
+        if (SimulatedRemediation.hasFault(world, node, SimulatedFault.CLOCK_OFF)) {
+            return Optional.of(
+                    "failed to get CA certs: x509: certificate has expired or is not yet valid: current time is before the certificate's");
+        }
+        String token = config.get().values().getOrDefault("token", "");
+        if (isServer() && !cluster.agentToken().endsWith(agentToken())) {
+            return Optional.of(
+                    "failed to validate server configuration: critical configuration value mismatch between servers");
+        }
+        if (!token.equals(cluster.token()) && (isServer() || !token.equals(cluster.agentToken()))) {
+            return Optional.of(
+                    token.startsWith("K10" + cluster.caHash())
+                            ? "token is not valid"
+                            : "token CA hash does not match the Cluster CA certificate hash");
+        }
+        if (cluster.isReplaced(node)) {
+            return Optional.of(
+                    isServer()
+                            ? "ETCD join failed: duplicate node name found, please use a unique name for this node"
+                            : "Node password rejected, duplicate hostname or contents of '/etc/rancher/node/password' may not match server node-passwd entry");
+        }
+        return isServer() && cluster.hasLearner(now)
+                ? Optional.of("etcdserver: too many learner members in cluster")
+                : Optional.empty();
+    }
+
+    /** Returns whether the node must contact another server, which the first server and existing members do not. */
+    private boolean needsToJoin() {
+        return !world.cluster().isMember(node)
+                && config().filter(config -> config.values().containsKey("server"))
+                        .isPresent();
+    }
+
+    private String agentToken() {
+        return flags.values().getOrDefault("agent-token", List.of("")).getLast();
+    }
+
+    private boolean losesPowerDuringJoin() {
+        return world.hasFault(SimulatedFault.NODE_DIES) && node.name().equals("node3");
+    }
+
+    private Duration startupTime(boolean joining) {
+        if (!joining) {
+            return world.cluster().isMember(node) ? MEMBER_START_TIME : CLUSTER_INIT_TIME;
+        }
+        return world.hasFault(SimulatedFault.SLOW_JOIN) && node.name().equals("node2")
+                ? JOIN_TIME.plus(SLOW_JOIN_DELAY)
+                : JOIN_TIME;
+    }
+
+    private void write(String path, String text) {
+        node.write(path, new SimulatedNode.FileContent(Secret.of(text), "0600"));
+    }
+
+    private void log(String line) {
+        journal.addLast(line);
+        if (journal.size() > MAX_JOURNAL_LINES) {
+            journal.removeFirst();
+        }
+    }
+}

@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.model;
+
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.node.K3sPaths;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** A simulated node: its power state, files, kernel settings and k3s service. Access requires the world's lock. */
+public final class SimulatedNode {
+    /** Time from power-on until sshd and the enabled services start. */
+    private static final Duration BOOT_TIME = Duration.ofSeconds(6);
+
+    private String name;
+    private final Ipv4 address;
+    private final Map<String, FileContent> files = new HashMap<>();
+    private final Map<String, Instant> modificationTimes = new HashMap<>();
+    private final Map<String, Long> sysctls = new HashMap<>(Map.of(
+            "net.ipv4.ip_forward", 0L, "fs.inotify.max_user_instances", 128L, "fs.inotify.max_user_watches", 65_536L));
+    private final Set<String> images = new TreeSet<>();
+    private @Nullable SimulatedK3sService service;
+    /** When the node finishes booting, or null while it has no power. */
+    private @Nullable Instant upFrom = Instant.MIN;
+
+    private boolean booted = true;
+    private int bootCount;
+
+    private boolean hasK3sData;
+    /** Whether the node has etcd data from any cluster. */
+    private boolean hasEtcdData;
+
+    private @Nullable SimulatedSnapshots snapshots;
+    /** Distinguishes the successive installations at this address. */
+    private int installationId;
+    /** Distinguishes the successive disks that hold the k3s data. */
+    private int diskId;
+
+    /**
+     * The content of a file. Some files contain tokens, so none is ever printed.
+     *
+     * @param mode the octal permissions, such as {@code 0600}
+     */
+    public record FileContent(Secret bytes, String mode) {
+        String text() {
+            return bytes.revealText();
+        }
+    }
+
+    public SimulatedNode(String name, Ipv4 address) {
+        this.name = name;
+        this.address = address;
+    }
+
+    void attachTo(SimulatedWorld world) {
+        service = new SimulatedK3sService(this, world);
+        snapshots = new SimulatedSnapshots(world, this);
+    }
+
+    public SimulatedSnapshots snapshots() {
+        return java.util.Objects.requireNonNull(snapshots);
+    }
+
+    boolean hasEtcdData() {
+        return hasEtcdData;
+    }
+
+    void setEtcdData(boolean present) {
+        hasEtcdData = present;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    public void rename(String newName) {
+        name = newName;
+    }
+
+    public Ipv4 address() {
+        return address;
+    }
+
+    /** Returns a Raspberry Pi MAC address that ends in the last byte of the IP address. */
+    String mac() {
+        return "dc:a6:32:00:05:%02x".formatted(address.bits() & 255);
+    }
+
+    public SimulatedK3sService service() {
+        return java.util.Objects.requireNonNull(service);
+    }
+
+    Map<String, Long> sysctls() {
+        return sysctls;
+    }
+
+    /** Returns whether k3s has run here and left its database, interfaces and iptables chains. */
+    boolean hasK3sData() {
+        return hasK3sData;
+    }
+
+    public int installationId() {
+        return installationId;
+    }
+
+    int diskId() {
+        return diskId;
+    }
+
+    void setK3sData(boolean present) {
+        hasK3sData = present;
+    }
+
+    void delete(String path) {
+        files.remove(path);
+    }
+
+    /** Returns the images that containerd has. */
+    Set<String> images() {
+        return images;
+    }
+
+    Optional<FileContent> file(String path) {
+        return Optional.ofNullable(files.get(path));
+    }
+
+    public void write(String path, FileContent content) {
+        files.put(path, content);
+    }
+
+    public void write(String path, FileContent content, Instant now) {
+        write(path, content);
+        modificationTimes.put(path, now);
+    }
+
+    /** Returns when a file was last written, or empty if it does not exist or no time was recorded. */
+    Optional<Instant> lastModified(String path) {
+        return file(path).isPresent() ? Optional.ofNullable(modificationTimes.get(path)) : Optional.empty();
+    }
+
+    /** Returns the sorted paths in a folder. */
+    List<String> listFolder(String path) {
+        return files.keySet().stream()
+                .filter(file -> file.startsWith(path + "/"))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns whether the node has power and has finished booting. */
+    public boolean isUp(Instant now) {
+        return upFrom != null && !now.isBefore(upFrom);
+    }
+
+    public void powerOff() {
+        upFrom = null;
+        booted = false;
+        service().powerOff();
+        snapshots().abortReset();
+    }
+
+    /** Installs a new system on a new disk, leaving no trace of k3s. */
+    public void reinstall(SimulatedWorld world) {
+        files.clear();
+        modificationTimes.clear();
+        images.clear();
+        hasK3sData = false;
+        hasEtcdData = false;
+        installationId++;
+        diskId++;
+        snapshots = new SimulatedSnapshots(world, this);
+        service = new SimulatedK3sService(this, world);
+        world.cluster().resetIfNoDataLeft();
+    }
+
+    /** Mounts an empty disk at {@link K3sPaths#DATA}. The etcd membership still refers to the old one. */
+    public void replaceDataDisk() {
+        files.keySet().removeIf(path -> path.startsWith(K3sPaths.DATA));
+        images.clear();
+        hasK3sData = false;
+        hasEtcdData = false;
+        diskId++;
+    }
+
+    int bootCount() {
+        return bootCount;
+    }
+
+    public void powerOn(Instant now) {
+        if (upFrom == null) {
+            upFrom = now.plus(BOOT_TIME);
+            bootCount++;
+        }
+    }
+
+    void tick(Instant now) {
+        if (!isUp(now)) {
+            return;
+        }
+        if (!booted) {
+            booted = true;
+            service().onBoot(now);
+        }
+        service().tick(now);
+        snapshots().tick(now);
+    }
+}

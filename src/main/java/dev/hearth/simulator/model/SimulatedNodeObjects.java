@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator.model;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.manifest.YamlDocuments;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The Node objects of the simulated cluster and their node password Secrets. */
+final class SimulatedNodeObjects {
+    private final SimulatedCluster cluster;
+    private final Set<String> cordoned = new HashSet<>();
+
+    SimulatedNodeObjects(SimulatedCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    static boolean isNode(ObjectRef ref) {
+        return ref.apiVersion().equals("v1") && ref.kind().equals("Node");
+    }
+
+    Optional<LiveObject> get(String name, Instant now) {
+        return cluster.nodes(now).stream()
+                .filter(node -> node.name().equals(name))
+                .findFirst()
+                .map(this::toLiveObject);
+    }
+
+    boolean isSchedulable(String name) {
+        return !cordoned.contains(name);
+    }
+
+    void setSchedulable(String name, boolean schedulable) {
+        if (schedulable) {
+            cordoned.remove(name);
+        } else {
+            cordoned.add(name);
+        }
+    }
+
+    /** Creates the Secret in which k3s stores a hash of the node password (docs/facts.md, k3s: joining). */
+    void register(SimulatedNode node, Instant now) {
+        KubernetesManifest secret = YamlDocuments.toManifest(Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Secret",
+                "metadata",
+                Map.of("name", passwordSecret(node.name()).name(), "namespace", "kube-system")));
+        cluster.objectStore().forceApply(secret, "k3s", now);
+    }
+
+    void delete(String name, Instant now) {
+        cluster.findMember(name).ifPresent(node -> {
+            cluster.removeNode(node);
+            node.service().onRemovedFromEtcd(now);
+        });
+    }
+
+    void removeState(String name) {
+        cordoned.remove(name);
+        cluster.objectStore().delete(passwordSecret(name));
+    }
+
+    private static ObjectRef passwordSecret(String name) {
+        return new ObjectRef("v1", "Secret", "kube-system", name + ".node-password.k3s");
+    }
+
+    private LiveObject toLiveObject(KubernetesNode node) {
+        List<Map<String, Object>> conditions = node.conditions().entrySet().stream()
+                .<Map<String, Object>>map(each -> Map.of("type", each.getKey(), "status", each.getValue()))
+                .toList();
+        return new LiveObject(
+                new ObjectRef("v1", "Node", "", node.name()),
+                Map.of(
+                        "apiVersion",
+                        "v1",
+                        "kind",
+                        "Node",
+                        "metadata",
+                        Map.of(
+                                "name",
+                                node.name(),
+                                "labels",
+                                node.labels(),
+                                "annotations",
+                                cluster.findMember(node.name())
+                                        .map(member -> Map.of(
+                                                "k3s.io/node-args",
+                                                member.service().nodeArgsAnnotation()))
+                                        .orElse(Map.of())),
+                        "spec",
+                        Map.of("unschedulable", !isSchedulable(node.name())),
+                        "status",
+                        Map.of("conditions", conditions)));
+    }
+}

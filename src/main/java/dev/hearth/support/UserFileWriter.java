@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.support;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Writes a text file to a location chosen by the user. */
+public final class UserFileWriter {
+    private UserFileWriter() {}
+
+    /**
+     * Writes the file, replacing any existing one.
+     *
+     * @throws ProblemException STORE_UNWRITABLE
+     */
+    public static void writeText(Path file, String text) throws ProblemException {
+        write(file, text, temporary -> {});
+    }
+
+    /** Works like {@link #writeText} and makes the file executable. */
+    public static void writeExecutable(Path file, String text) throws ProblemException {
+        write(file, text, UserFileWriter::makeExecutable);
+    }
+
+    private static void write(Path file, String text, AtomicFile.BeforeMoveHook hook) throws ProblemException {
+        try {
+            AtomicFile.replace(file, text.getBytes(StandardCharsets.UTF_8), hook);
+        } catch (IOException e) {
+            throw new ProblemException(
+                    Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", file.toString()))
+                            .withDetail(e.toString()),
+                    e);
+        }
+    }
+
+    private static void makeExecutable(Path file) throws IOException {
+        if (AtomicFile.isPosix(file)) {
+            Set<PosixFilePermission> permissions = EnumSet.copyOf(Files.getPosixFilePermissions(file));
+            permissions.add(PosixFilePermission.OWNER_EXECUTE);
+            Files.setPosixFilePermissions(file, permissions);
+        }
+    }
+}

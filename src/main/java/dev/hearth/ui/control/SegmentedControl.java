@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.control;
+
+import atlantafx.base.theme.Styles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntConsumer;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.control.ToggleGroup;
+import javafx.scene.layout.HBox;
+
+/**
+ * A row of toggle buttons of which exactly one is selected, with the mouse or the arrow keys. The row is a single tab
+ * stop.
+ */
+public final class SegmentedControl extends HBox {
+    private final List<ToggleButton> buttons = new ArrayList<>();
+    private IntConsumer selectionListener = index -> {};
+    private int selectedIndex;
+    private boolean updating;
+
+    /**
+     * Creates the control.
+     *
+     * @param id the prefix of the button ids, {@code <id>-<choice>}
+     * @param name the accessible name of the setting
+     * @param labels the labels, in the order of {@code choices}
+     */
+    public SegmentedControl(String id, String name, List<String> choices, List<String> labels) {
+        ToggleGroup group = new ToggleGroup();
+        for (int index = 0; index < choices.size(); index++) {
+            int buttonIndex = index;
+            ToggleButton button = new ToggleButton(labels.get(index));
+            button.setId(id + "-" + choices.get(index));
+            button.setAccessibleText(name + ": " + labels.get(index));
+            button.setToggleGroup(group);
+            button.focusTraversableProperty().bind(button.selectedProperty());
+            // Arrow keys change the selection without firing an action.
+            button.selectedProperty().addListener((observable, oldValue, selected) -> {
+                if (selected && !updating) {
+                    selectedIndex = buttonIndex;
+                    selectionListener.accept(buttonIndex);
+                }
+            });
+            // Pressing the selected button would otherwise deselect it.
+            button.setOnAction(event -> select(selectedIndex));
+            button.getStyleClass()
+                    .add(
+                            index == 0
+                                    ? Styles.LEFT_PILL
+                                    : index == choices.size() - 1 ? Styles.RIGHT_PILL : Styles.CENTER_PILL);
+            buttons.add(button);
+        }
+        getChildren().addAll(buttons);
+        select(0);
+    }
+
+    /** Sets the listener that receives the zero-based index of the user's selection. */
+    public void onSelected(IntConsumer listener) {
+        selectionListener = listener;
+    }
+
+    /** Selects a choice without notifying the listener. */
+    public void select(int index) {
+        selectedIndex = index;
+        updating = true;
+        buttons.get(index).setSelected(true);
+        updating = false;
+    }
+
+    void focusSelected() {
+        buttons.get(selectedIndex).requestFocus();
+    }
+
+    /** Prevents the labels from being truncated when space is short. */
+    public SegmentedControl withFullLabels() {
+        buttons.forEach(button -> button.setMinWidth(USE_PREF_SIZE));
+        return this;
+    }
+
+    /** Uses the small style, for a card header. */
+    public SegmentedControl compact() {
+        buttons.forEach(button -> button.getStyleClass().add(Styles.SMALL));
+        return withFullLabels();
+    }
+}

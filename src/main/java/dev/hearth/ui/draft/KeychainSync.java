@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.draft;
+
+import dev.hearth.domain.cluster.SecretRetentionPolicy;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.port.Keychain;
+import dev.hearth.port.SecretStore;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Stores the passwords of the open cluster in the keychain while the user has enabled this, and reads them when the
+ * cluster is opened. Typed passwords take precedence over stored ones. Keychain calls run sequentially in the
+ * background. Use only on the FX thread.
+ */
+public final class KeychainSync {
+    /** Limits how long a locked keychain can delay closing the window. */
+    private static final int SHUTDOWN_TIMEOUT_SECONDS = 3;
+
+    private final Keychain keychain;
+    private final SecretStore secrets;
+    private final DraftModel draft;
+    private final Autosave autosave;
+    private final Executor ui;
+    private final Executor background;
+    /** The secrets that came from the keychain rather than from the user. */
+    private final Set<SecretRef> loadedRefs = new HashSet<>();
+
+    private CompletableFuture<Void> lastTask = CompletableFuture.completedFuture(null);
+    /** Empty forces the next write. */
+    private Optional<Map<SecretRef, Secret>> lastWritten = Optional.empty();
+    /**
+     * True until the stored secrets have been read. Overwriting them earlier would lose those that the user has not
+     * typed again.
+     */
+    private boolean readPending;
+
+    private boolean clusterExists;
+    private boolean updatingState;
+    private int generation;
+
+    @FunctionalInterface
+    private interface KeychainTask {
+        /**
+         * Runs in the background.
+         *
+         * @return the action to run afterwards on the FX thread
+         */
+        Runnable run(String cluster) throws ProblemException, InterruptedException;
+    }
+
+    public KeychainSync(
+            Keychain keychain,
+            SecretStore secrets,
+            DraftModel draft,
+            Autosave autosave,
+            Executor ui,
+            Executor background) {
+        this.keychain = keychain;
+        this.secrets = secrets;
+        this.draft = draft;
+        this.autosave = autosave;
+        this.ui = ui;
+        this.background = background;
+        draft.keychainStateProperty().addListener((observable, oldValue, newValue) -> {
+            if (oldValue.enabled() != newValue.enabled() && !updatingState) {
+                onEnabledChanged(newValue.enabled());
+            }
+        });
+        draft.lastRunProperty()
+                .addListener((observable, oldValue, newValue) -> newValue.flatMap(RunState::outcome)
+                        .filter(RunEvent.Outcome.READY::equals)
+                        .ifPresent(ignored -> onRunSucceeded()));
+    }
+
+    /**
+     * Switches to another cluster. Secrets read for the previous cluster are dropped, because they must not be sent to
+     * this cluster's nodes.
+     *
+     * @param built whether the cluster exists
+     */
+    public void onClusterOpened(boolean built) {
+        generation++;
+        clusterExists = built;
+        loadedRefs.forEach(secrets::remove);
+        loadedRefs.clear();
+        lastWritten = Optional.empty();
+        readPending = false;
+        updateState(ignored -> KeychainState.DISABLED);
+        enqueue(cluster -> keychain.isEnabledFor(cluster) ? this::loadSecrets : () -> {});
+    }
+
+    /** Stores the secrets that have been entered since the last call. Call this whenever a page is left. */
+    public void saveSecrets() {
+        Map<SecretRef, Secret> entered = new HashMap<>(secrets.snapshot());
+        if (clusterExists && secrets.findEntered(SecretRef.dnsCredential()).isPresent()) {
+            // Do not store it yet. A credential loaded from the keychain later would not be applied to the cluster,
+            // which still has the old one.
+            entered.remove(SecretRef.dnsCredential());
+        }
+        Map<SecretRef, Secret> toSave = SecretRetentionPolicy.selectForStorage(entered, draft.get());
+        if (draft.keychainStateProperty().get().enabled() && !readPending && !lastWritten.equals(Optional.of(toSave))) {
+            lastWritten = Optional.of(toSave);
+            enqueue(cluster -> {
+                keychain.store(cluster, toSave);
+                return () -> updateState(state -> state.withProblem(Optional.empty()));
+            });
+        }
+    }
+
+    /** Called when the cluster has received all entered secrets. */
+    private void onRunSucceeded() {
+        clusterExists = true;
+        secrets.findEntered(SecretRef.dnsCredential())
+                .ifPresent(credential -> secrets.restore(SecretRef.dnsCredential(), credential));
+        saveSecrets();
+    }
+
+    /** Waits briefly for pending writes. Do not call on the FX thread. */
+    public void awaitPendingWrites() {
+        lastTask.copy()
+                .completeOnTimeout(null, SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private void loadSecrets() {
+        readPending = true;
+        updateState(stored -> stored.withEnabled(true));
+        enqueue(cluster -> {
+            Map<SecretRef, Secret> stored = keychain.read(cluster).orElse(Map.of());
+            return () -> applyLoadedSecrets(stored);
+        });
+    }
+
+    private void applyLoadedSecrets(Map<SecretRef, Secret> stored) {
+        Map<SecretRef, Secret> missing = SecretRetentionPolicy.selectForReuse(stored, draft.get());
+        missing.keySet().removeAll(secrets.snapshot().keySet());
+        missing.forEach(secrets::restore);
+        loadedRefs.addAll(missing.keySet());
+        lastWritten = Optional.of(stored);
+        readPending = false;
+        updateState(KeychainState::afterLoad);
+    }
+
+    private void onEnabledChanged(boolean enabled) {
+        lastWritten = Optional.empty();
+        readPending = false;
+        if (enabled) {
+            saveSecrets();
+        } else {
+            enqueue(cluster -> {
+                keychain.remove(cluster);
+                return () -> {};
+            });
+        }
+    }
+
+    private void enqueue(KeychainTask task) {
+        int ownGeneration = generation;
+        // The keychain may be slow, and another cluster may be open by the time the task runs.
+        Supplier<Optional<String>> storedName = autosave.storedNameSupplier();
+        lastTask = lastTask.thenRunAsync(
+                () -> {
+                    Runnable continuation = () -> {};
+                    try {
+                        Optional<String> cluster = storedName.get();
+                        if (cluster.isPresent()) {
+                            continuation = task.run(cluster.get());
+                        }
+                    } catch (ProblemException e) {
+                        continuation = () -> updateState(state -> state.withProblem(Optional.of(e.problem())));
+                    } catch (InterruptedException e) {
+                        Thread.currentThread().interrupt();
+                    }
+                    Runnable finalContinuation = continuation;
+                    ui.execute(() -> {
+                        if (ownGeneration == generation) {
+                            finalContinuation.run();
+                        }
+                    });
+                },
+                background);
+    }
+
+    private void updateState(UnaryOperator<KeychainState> change) {
+        updatingState = true;
+        try {
+            draft.keychainStateProperty()
+                    .set(change.apply(draft.keychainStateProperty().get()));
+        } finally {
+            updatingState = false;
+        }
+    }
+}

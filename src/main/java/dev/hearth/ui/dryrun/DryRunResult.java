@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.dryrun;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.draft.MissingInput;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The result of a dry run so far, computed as a fold over its events.
+ *
+ * @param probedCount the number of steps probed
+ * @param satisfied the evidence of steps that are already satisfied
+ * @param changesByStep changes by the ordinal of their step
+ * @param changes changes by target, then by component, in plan order
+ * @param failed the problems of steps that cannot be applied; a missing secret is attached to the field where it is
+ *     entered
+ */
+public record DryRunResult(
+        int probedCount,
+        Map<StepId, String> satisfied,
+        SortedMap<Integer, List<PlannedChange>> changesByStep,
+        Map<String, Map<String, List<PlannedChange>>> changes,
+        Map<StepId, Problem> failed) {
+    /** Steps whose result can be on a node only after a run of this plan. */
+    private static final Set<String> INSTALL_STEPS =
+            Set.of("upload-k3s", "config", "install", "join-server", "join-agent");
+
+    public static DryRunResult empty() {
+        return new DryRunResult(0, Map.of(), new TreeMap<>(), Map.of(), Map.of());
+    }
+
+    public DryRunResult with(List<JournalEntry> entries, PreparedPlan prepared) {
+        DryRunResult result = this;
+        for (JournalEntry entry : entries) {
+            result = result.with(entry.event(), prepared);
+        }
+        return result;
+    }
+
+    public DryRunResult with(RunEvent event, PreparedPlan prepared) {
+        return switch (event) {
+            case RunEvent.StepSatisfied satisfiedEvent -> {
+                Map<StepId, String> all = new LinkedHashMap<>(satisfied);
+                all.put(satisfiedEvent.step(), satisfiedEvent.evidence());
+                yield new DryRunResult(probedCount + 1, Map.copyOf(all), changesByStep, changes, this.failed);
+            }
+            case RunEvent.StepWouldAct wouldApply -> withChanges(prepared, wouldApply, wouldApply.changes());
+            case RunEvent.StepUnknown unknown -> withChanges(prepared, unknown, unknown.changes());
+            case RunEvent.StepFailed failed -> {
+                Map<StepId, Problem> all = new LinkedHashMap<>(this.failed);
+                all.put(failed.step(), attachToField(failed, prepared));
+                yield new DryRunResult(
+                        probedCount + 1, satisfied, changesByStep, changes, Collections.unmodifiableMap(all));
+            }
+            case RunEvent.StepSkipped skipped ->
+                new DryRunResult(probedCount + 1, satisfied, changesByStep, changes, this.failed);
+            default -> this;
+        };
+    }
+
+    /** Returns the problems in the order in which they occurred. */
+    public List<Problem> problems() {
+        return List.copyOf(failed.values());
+    }
+
+    private static Problem attachToField(RunEvent.StepFailed failed, PreparedPlan prepared) {
+        boolean isNodeStep = prepared.plan()
+                .ordinal(failed.step())
+                .filter(step -> prepared.plan().info(step).node() != null)
+                .isPresent();
+        return MissingInput.isMissingSecret(failed.problem())
+                ? failed.problem().withField(MissingInput.fieldFor(failed.problem(), isNodeStep))
+                : failed.problem();
+    }
+
+    /** Returns the evidence of a satisfied step, or empty if the step has not been probed or has work to do. */
+    public Optional<String> evidence(String step) {
+        return Optional.ofNullable(satisfied.get(StepId.of(step)));
+    }
+
+    /** Returns whether any node has k3s as this plan installs it, which means that the plan has been run before. */
+    public boolean isInstallStarted() {
+        return satisfied.keySet().stream()
+                .anyMatch(step -> INSTALL_STEPS.contains(
+                        step.value().substring(step.value().indexOf('/') + 1)));
+    }
+
+    /** Returns whether the given node has k3s as this plan installs it. */
+    static boolean isInstallStarted(Set<StepId> satisfied, String node) {
+        return INSTALL_STEPS.stream().anyMatch(step -> satisfied.contains(StepId.of(node + "/" + step)));
+    }
+
+    public int count() {
+        return count(changes);
+    }
+
+    /** Returns the total number of changes in a map by target and component. */
+    public static int count(Map<String, Map<String, List<PlannedChange>>> changes) {
+        return changes.values().stream()
+                .flatMap(byComponent -> byComponent.values().stream())
+                .mapToInt(List::size)
+                .sum();
+    }
+
+    /** Returns the nodes that will reboot, in plan order. */
+    public List<String> rebootedNodes() {
+        return changes.entrySet().stream()
+                .filter(target -> includesReboot(target.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /**
+     * Returns whether the changes reboot a machine. Only node remediation does; other restarts apply to a named
+     * service.
+     */
+    public static boolean includesReboot(Map<String, List<PlannedChange>> byComponent) {
+        return byComponent.getOrDefault("nodes", List.of()).stream()
+                .anyMatch(change -> change.verb() == PlannedChange.Verb.RESTART);
+    }
+
+    /** Returns the changes of one target. */
+    public List<PlannedChange> changesAt(String target) {
+        return changes.getOrDefault(target, Map.of()).values().stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Returns the number of changes of one target. */
+    public int count(String target) {
+        return changesAt(target).size();
+    }
+
+    /**
+     * Adds the changes of a step. Steps are probed in any order but shown in plan order: this computer, the nodes, then
+     * the cluster, each sorted by step.
+     */
+    private DryRunResult withChanges(PreparedPlan prepared, RunEvent.StepEvent event, List<PlannedChange> stepChanges) {
+        SortedMap<Integer, List<PlannedChange>> all = new TreeMap<>(changesByStep);
+        prepared.plan().ordinal(event.step()).ifPresent(step -> all.put(step, stepChanges));
+        Map<String, Map<String, List<PlannedChange>>> grouped = new LinkedHashMap<>();
+        grouped.put("desktop", new LinkedHashMap<>());
+        prepared.spec().nodes().forEach(node -> grouped.put(node.name(), new LinkedHashMap<>()));
+        all.forEach((step, changes) ->
+                changes.forEach(change -> grouped.computeIfAbsent(change.target(), target -> new LinkedHashMap<>())
+                        .merge(prepared.plan().info(step).component(), List.of(change), DryRunResult::union)));
+        grouped.values().removeIf(Map::isEmpty);
+        return new DryRunResult(probedCount + 1, satisfied, all, grouped, failed);
+    }
+
+    /** Returns the names of the files that will be downloaded. */
+    public List<String> downloads() {
+        return changes.values().stream()
+                .flatMap(byComponent -> byComponent.values().stream())
+                .flatMap(List::stream)
+                .filter(change -> change.verb() == PlannedChange.Verb.DOWNLOAD)
+                .map(PlannedChange::subject)
+                .toList();
+    }
+
+    private static List<PlannedChange> union(List<PlannedChange> first, List<PlannedChange> second) {
+        List<PlannedChange> all = new ArrayList<>(first);
+        second.stream().filter(change -> !all.contains(change)).forEach(all::add);
+        return List.copyOf(all);
+    }
+}

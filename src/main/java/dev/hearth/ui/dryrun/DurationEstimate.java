@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.dryrun;
+
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.engine.plan.DurationStats;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.i18n.AcmeRateLimitText;
+import dev.hearth.port.DownloadEstimate;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * The estimated duration of a run, as a range. Measurements narrow the range, and unmeasured steps widen it.
+ *
+ * @param total the duration from start to finish
+ * @param external the part spent waiting for the certificate authority and for DNS
+ * @param steps the number of steps with work to do
+ * @param knownSteps how many of those steps have run before
+ * @param runs the number of earlier runs that they come from
+ */
+public record DurationEstimate(Range total, Range external, int steps, int knownSteps, int runs) {
+    /** Speeds of a slow and a fast home internet connection: 10 and 200 Mbit/s. */
+    static final long SLOW_BYTES_PER_SECOND = 1_250_000;
+
+    static final long FAST_BYTES_PER_SECOND = 25_000_000;
+
+    /** The number of round trips that a step makes to a node to probe, apply and probe again. */
+    private static final int ROUND_TRIPS_PER_STEP = 10;
+
+    /**
+     * Bounds in tenths of the expected duration. In the lab, three servers took 5 and certificates took 14, and a slow
+     * SD card takes longer than the lab.
+     */
+    private static final int MIN_TENTHS = 5;
+
+    private static final int MAX_TENTHS = 18;
+    private static final Set<String> EXTERNAL_STEPS =
+            Set.of(AcmeRateLimitText.CERTIFICATE_STEP, AcmeRateLimitText.STAGING_STEP, AcmeRateLimitText.DNS_TEST_STEP);
+
+    /**
+     * A range of durations.
+     *
+     * @param max the upper bound, not less than the lower bound
+     */
+    public record Range(Duration min, Duration max) {
+        static final Range ZERO = new Range(Duration.ZERO, Duration.ZERO);
+
+        /** Returns a range whose bounds are given in tenths of the time. */
+        private static Range scaled(Duration time, int min, int max) {
+            return new Range(
+                    time.multipliedBy(min).dividedBy(10), time.multipliedBy(max).dividedBy(10));
+        }
+
+        private Range extendMax(Duration extra) {
+            return new Range(min, max.plus(extra));
+        }
+
+        private Range plus(Duration extra) {
+            return new Range(min.plus(extra), max.plus(extra));
+        }
+    }
+
+    /**
+     * Estimates the duration of a run.
+     *
+     * @param downloadEstimate the download estimate, or empty while it is unknown
+     */
+    public static DurationEstimate of(
+            PreparedPlan prepared, DryRunResult dryRun, Optional<DownloadEstimate> downloadEstimate) {
+        Plan plan = prepared.plan();
+        int[] steps = IntStream.range(0, plan.size())
+                .filter(step -> !dryRun.satisfied().containsKey(plan.info(step).id()))
+                .toArray();
+        Range[] ranges = new Range[plan.size()];
+        Range[] localRanges = new Range[plan.size()];
+        boolean usesAcme = prepared.spec().platform() != null
+                && prepared.spec().platform().certificates() instanceof CertificateSource.Acme;
+        Arrays.fill(ranges, Range.ZERO);
+        Arrays.fill(localRanges, Range.ZERO);
+        for (int step : steps) {
+            ranges[step] = estimateStep(plan.info(step), plan.durationStats(step), downloadEstimate);
+            localRanges[step] =
+                    usesAcme && EXTERNAL_STEPS.contains(plan.info(step).id().value()) ? Range.ZERO : ranges[step];
+        }
+        Range totalRange = criticalPath(plan, ranges);
+        Range localTotal = criticalPath(plan, localRanges);
+        Range external = new Range(
+                totalRange.min().minus(localTotal.min()), totalRange.max().minus(localTotal.max()));
+        int knownSteps = (int) IntStream.of(steps)
+                .filter(step -> plan.durationStats(step).isPresent())
+                .count();
+        int runs = IntStream.of(steps)
+                .mapToObj(plan::durationStats)
+                .flatMap(Optional::stream)
+                .mapToInt(DurationStats::runs)
+                .max()
+                .orElse(0);
+        // The durations of earlier runs already include their image pulls.
+        Range withImagePulls = steps.length > 0 && runs == 0
+                ? downloadEstimate
+                        .map(DurationEstimate::maxImagePullTime)
+                        .map(totalRange::extendMax)
+                        .orElse(totalRange)
+                : totalRange;
+        return new DurationEstimate(withImagePulls, external, steps.length, knownSteps, runs);
+    }
+
+    private static Range criticalPath(Plan plan, Range[] ranges) {
+        Function<Function<Range, Duration>, Duration> pathLength =
+                bound -> plan.criticalPathDuration(step -> bound.apply(ranges[step]));
+        return new Range(pathLength.apply(Range::min), pathLength.apply(Range::max));
+    }
+
+    private static Range estimateStep(
+            StepInfo info, Optional<DurationStats> history, Optional<DownloadEstimate> downloadEstimate) {
+        boolean isDownload = info.node() == null && info.component().equals("downloads");
+        Optional<DownloadEstimate> sized = downloadEstimate.filter(
+                estimate -> isDownload && estimate.areAllFileSizesKnown() && estimate.pendingBytes() > 0);
+        Optional<Range> measured = sized.flatMap(estimate -> estimate.bytesPerSecond()
+                .map(speed -> Range.scaled(transferTime(estimate.pendingBytes(), speed), 8, 15)));
+        return measured.or(() -> history.map(stats -> new Range(stats.min(), stats.max())))
+                .or(() -> sized.map(estimate -> new Range(
+                        transferTime(estimate.pendingBytes(), FAST_BYTES_PER_SECOND),
+                        transferTime(estimate.pendingBytes(), SLOW_BYTES_PER_SECOND))))
+                .orElseGet(() -> Range.scaled(info.expectedDuration(), MIN_TENTHS, MAX_TENTHS)
+                        .plus(downloadEstimate
+                                .flatMap(DownloadEstimate::latency)
+                                .map(roundTrip -> roundTrip.multipliedBy(ROUND_TRIPS_PER_STEP))
+                                .orElse(Duration.ZERO)));
+    }
+
+    /**
+     * Returns the longest time that the nodes' image pulls take. Step estimates assume a connection that is fast enough
+     * for them.
+     */
+    private static Duration maxImagePullTime(DownloadEstimate downloadEstimate) {
+        return transferTime(
+                downloadEstimate.totalPullBytes(),
+                downloadEstimate.bytesPerSecond().orElse(SLOW_BYTES_PER_SECOND));
+    }
+
+    /** All files share one internet connection. */
+    private static Duration transferTime(long bytes, long speed) {
+        return Duration.ofMillis(1000 * bytes / speed);
+    }
+}

@@ -1,0 +1,9 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Dry runs, their results, and the display of planned changes, which several pages share. The result fold is tested as
+ * plain values.
+ */
+@NullMarked
+package dev.hearth.ui.dryrun;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.certificates;
+
+import dev.hearth.domain.cluster.ClusterDraft.Certificates;
+import dev.hearth.domain.platform.DnsProvider;
+import java.util.Arrays;
+import java.util.regex.Pattern;
+
+/**
+ * The selectable DNS-01 providers (and the private CA), each with the URL at which a credential is created and its
+ * minimum permissions.
+ */
+enum DnsProviderOption {
+    PRIVATE_CA("private-ca", ""),
+    ROUTE53(DnsProvider.Route53.ID, DnsProvider.Route53.CREDENTIALS_URL),
+    CLOUDFLARE(DnsProvider.Cloudflare.ID, DnsProvider.Cloudflare.CREDENTIALS_URL),
+    DIGITAL_OCEAN(DnsProvider.DigitalOcean.ID, DnsProvider.DigitalOcean.CREDENTIALS_URL + "/new"),
+    RFC2136(DnsProvider.Rfc2136.ID, "https://bind9.readthedocs.io/en/latest/chapter6.html#dynamic-update");
+
+    private static final Pattern ZONE_ID = Pattern.compile("Z[A-Z0-9]{1,31}");
+    private static final Pattern KEY_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
+    private final String id;
+    private final String credentialUrl;
+
+    DnsProviderOption(String id, String credentialUrl) {
+        this.id = id;
+        this.credentialUrl = credentialUrl;
+    }
+
+    /** Returns the provider named in the draft, or the private CA if the name is not recognized. */
+    static DnsProviderOption of(Certificates certificates) {
+        return Arrays.stream(values())
+                .filter(option -> option.id.equals(certificates.provider().strip()))
+                .findFirst()
+                .orElse(PRIVATE_CA);
+    }
+
+    String id() {
+        return id;
+    }
+
+    /** Returns the URL at which a credential is created or documented, or an empty string if none is needed. */
+    String credentialUrl() {
+        return credentialUrl;
+    }
+
+    /** Returns the least-privilege permissions to paste at the provider, or an empty string if there are none. */
+    String minimumPermissions(Certificates certificates) {
+        return switch (this) {
+            case PRIVATE_CA -> "";
+            case ROUTE53 -> route53Policy(certificates.route53().zone().strip());
+            case CLOUDFLARE ->
+                "Zone / Zone / Read\nZone / DNS / Edit\nZone Resources: Include / Specific zone / "
+                        + orDefault(certificates.domain(), "your zone");
+            case DIGITAL_OCEAN -> "domain:create\ndomain:read\ndomain:update\ndomain:delete";
+            case RFC2136 -> "update-policy {\n    grant " + keyName(certificates) + " zonesub TXT;\n};";
+        };
+    }
+
+    /**
+     * Returns an IAM policy that allows exactly the calls made by Hearth and cert-manager's solver
+     * (cert-manager.io/docs/configuration/acme/dns01/route53), for TXT records only. With a zone ID, no lookup by name
+     * is needed.
+     */
+    private static String route53Policy(String zone) {
+        boolean zoneKnown = ZONE_ID.matcher(zone).matches();
+        String lookup = """
+                ,
+                    {
+                      "Effect": "Allow",
+                      "Action": "route53:ListHostedZonesByName",
+                      "Resource": "*"
+                    }""";
+        return """
+                {
+                  "Version": "2012-10-17",
+                  "Statement": [
+                    {
+                      "Effect": "Allow",
+                      "Action": "route53:GetChange",
+                      "Resource": "arn:aws:route53:::change/*"
+                    },
+                    {
+                      "Effect": "Allow",
+                      "Action": "route53:ListResourceRecordSets",
+                      "Resource": "arn:aws:route53:::hostedzone/%1$s"
+                    },
+                    {
+                      "Effect": "Allow",
+                      "Action": "route53:ChangeResourceRecordSets",
+                      "Resource": "arn:aws:route53:::hostedzone/%1$s",
+                      "Condition": {
+                        "ForAllValues:StringEquals": {
+                          "route53:ChangeResourceRecordSetsRecordTypes": ["TXT"]
+                        }
+                      }
+                    }%2$s
+                  ]
+                }
+                """.formatted(zoneKnown ? zone : "*", zoneKnown ? "" : lookup);
+    }
+
+    private static String keyName(Certificates certificates) {
+        String name = certificates.rfc2136().keyName().strip();
+        return KEY_NAME.matcher(name).matches() ? name : "hearth";
+    }
+
+    private static String orDefault(String text, String fallback) {
+        return text.isBlank() ? fallback : text.strip();
+    }
+}

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.domain.platform.ReplicaIncrease;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import java.util.List;
+
+/**
+ * Determines whether a cluster once had fewer than three nodes. Users who started with three were asked about replicas
+ * during the build.
+ */
+final class ClusterGrowthHistory {
+    private static final List<StepId> BUILD_STEPS = List.of(StepId.of("cluster/vip"), StepId.of("cluster/verify"));
+
+    private ClusterGrowthHistory() {}
+
+    /**
+     * Returns whether an earlier build had fewer than three nodes.
+     *
+     * @param entries the journal of the cluster's runs
+     */
+    static boolean startedSmaller(List<JournalEntry> entries) {
+        return entries.stream()
+                .anyMatch(entry -> entry.event() instanceof RunEvent.RunStarted run
+                        && run.steps().containsAll(BUILD_STEPS)
+                        && run.steps().stream()
+                                        .filter(step -> step.value().endsWith("/connect"))
+                                        .count()
+                                < ReplicaIncrease.MIN_NODES);
+    }
+}

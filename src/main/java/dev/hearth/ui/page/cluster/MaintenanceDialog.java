@@ -1,0 +1,366 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import atlantafx.base.theme.Styles;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.i18n.HealthText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.DialogField;
+import dev.hearth.ui.control.Dropdown;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ModalDialog;
+import dev.hearth.ui.control.ProblemRow;
+import dev.hearth.ui.control.RelativeTime;
+import dev.hearth.ui.control.UncachedScrollPane;
+import dev.hearth.ui.dryrun.ChangeRows;
+import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Label;
+import javafx.scene.control.PasswordField;
+import javafx.scene.control.TextField;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+
+/**
+ * Asks for confirmation of a maintenance operation. It states what is changed and what is kept, and requires typing the
+ * name if the operation is irreversible.
+ */
+final class MaintenanceDialog {
+    /** Maximum height of the change list, in pixels. */
+    private static final double CHANGE_LIST_MAX_HEIGHT = 260;
+
+    private static final Set<OperationType> DESTRUCTIVE =
+            EnumSet.of(OperationType.REMOVAL, OperationType.UNINSTALL, OperationType.RESTORE);
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
+
+    private final MaintenanceViewModel model;
+    private final ChangedHostKeyAction keys;
+    private final DesktopIntegration desktop;
+    private final Texts texts;
+    private final ClusterSpec spec;
+
+    private MaintenanceDialog(
+            MaintenanceViewModel model, ChangedHostKeyAction keys, DesktopIntegration desktop, ClusterSpec spec) {
+        this.model = model;
+        this.keys = keys;
+        this.desktop = desktop;
+        this.texts = model.texts();
+        this.spec = spec;
+    }
+
+    static ModalDialog of(
+            OperationType operation,
+            MaintenanceViewModel model,
+            ChangedHostKeyAction keys,
+            DesktopIntegration desktop,
+            ClusterSpec spec) {
+        return new MaintenanceDialog(model, keys, desktop, spec).dialog(operation);
+    }
+
+    private ModalDialog dialog(OperationType operation) {
+        Button cancel = Buttons.of(
+                "aftercare-cancel",
+                Icon.CANCELLED,
+                texts.get(operation == OperationType.SNAPSHOT ? "aftercare.close" : "aftercare.cancel"),
+                model::cancel);
+        Button confirm = Buttons.of(
+                "aftercare-go",
+                icon(operation),
+                texts.get(textKey(operation) + ".go"),
+                model::confirm,
+                DESTRUCTIVE.contains(operation) ? Styles.DANGER : Styles.ACCENT);
+        Buttons.withHelp(
+                confirm, texts.get(DESTRUCTIVE.contains(operation) ? "help.aftercare-danger" : "help.aftercare"));
+        confirm.disableProperty().bind(model.readyProperty().map(ready -> !ready));
+        HBox buttons = new HBox(8, Labels.spacer(), cancel, confirm);
+        buttons.setAlignment(Pos.CENTER_RIGHT);
+        VBox blockers = new CachingVBox(8);
+        blockers.setId("aftercare-objections");
+        model.blockersProperty()
+                .subscribe(problems -> blockers.getChildren()
+                        .setAll(problems.stream().map(this::blockerRow).toList()));
+        List<Node> parts = new ArrayList<>(
+                List.of(Labels.wrapping(texts.get(textKey(operation) + ".what", textArguments(operation)))));
+        parts.addAll(contentFor(operation));
+        parts.addAll(List.of(blockers, buttons));
+        Card card =
+                new Card(icon(operation), texts.get(textKey(operation)).replace("_", ""), parts.toArray(Node[]::new));
+        card.setSpacing(14);
+        return new ModalDialog("aftercare-dialog", card, cancel, model::cancel);
+    }
+
+    private ProblemRow blockerRow(Problem problem) {
+        ProblemRow row = new ProblemRow(problem, texts);
+        return !ChangedHostKeyAction.isHostKeyChanged(problem)
+                ? row
+                : row.withAction(Buttons.of("aftercare-new-key", Icon.KEY, texts.get("host-key.compare"), () -> {
+                    // A replaced machine may need a different operation, so close the dialog and check the cluster
+                    // again.
+                    model.cancel();
+                    keys.confirmChangedKeys(spec, List.of(problem), model.cluster()::restartRefresh);
+                }));
+    }
+
+    static Icon icon(OperationType operation) {
+        return switch (operation) {
+            case REPAIR, BUILD -> Icon.WRENCH;
+            case UPGRADE -> Icon.UPGRADE;
+            case GROWTH -> Icon.ADD;
+            case REMOVAL -> Icon.REMOVE_NODE;
+            case UNINSTALL -> Icon.REMOVE;
+            case DRILL -> Icon.SYNC;
+            case RESTORE -> Icon.STALE;
+            case SNAPSHOT -> Icon.SNAPSHOT;
+            case KIT_CHECK -> Icon.RECOVERY_KIT;
+            case SEALING_KEY -> Icon.KEY;
+        };
+    }
+
+    /**
+     * Returns the operation's key in the text bundle. There are variants for a cluster reset from a server's current
+     * data, which restores no snapshot, and for an upgrade in which k3s is already up to date.
+     */
+    private String textKey(OperationType operation) {
+        boolean clusterReset = operation == OperationType.RESTORE
+                && model.selectedSnapshot()
+                        .filter(snapshot -> snapshot.origin() == EtcdSnapshot.Origin.NOW)
+                        .isPresent();
+        boolean componentsOnly = operation == OperationType.UPGRADE
+                && model.upgradeProperty()
+                        .getValue()
+                        .filter(upgrade -> upgrade.members().isEmpty())
+                        .isPresent();
+        return "aftercare." + operation.id() + (clusterReset ? ".now" : componentsOnly ? ".components" : "");
+    }
+
+    /** Returns the arguments for the operation's texts. */
+    private Map<String, String> textArguments(OperationType operation) {
+        Map<String, String> values = new HashMap<>(
+                Map.of("name", spec.name(), "vip", spec.addresses().vip().toString()));
+        if (operation == OperationType.RESTORE) {
+            model.selectedSnapshot()
+                    .ifPresent(snapshot -> values.putAll(Map.of(
+                            "snapshot",
+                            snapshot.name(),
+                            "node",
+                            snapshot.node(),
+                            "made",
+                            TIME.format(snapshot.createdAt()),
+                            "age",
+                            RelativeTime.format(
+                                    snapshot.createdAt(), model.cluster().now(), texts))));
+        } else if (operation == OperationType.UPGRADE) {
+            model.upgradeProperty()
+                    .getValue()
+                    .ifPresent(upgrade -> values.putAll(Map.of(
+                            "from",
+                            String.join(", ", upgrade.runningVersions()),
+                            "to",
+                            upgrade.target().toString())));
+        }
+        return values;
+    }
+
+    private List<Node> contentFor(OperationType operation) {
+        return switch (operation) {
+            case REPAIR -> List.of(changeList());
+            case KIT_CHECK ->
+                List.of(
+                        recoveryKitField(),
+                        field(
+                                "aftercare-passphrase",
+                                new PasswordField(),
+                                "aftercare.kit-check.passphrase",
+                                model.passphraseProperty()));
+            case REMOVAL ->
+                List.of(
+                        nodeChooser(),
+                        quorumImpact(),
+                        new VolumesPane(model),
+                        offlineNodeWarning(),
+                        confirmationField(model.selectionProperty()));
+            case UNINSTALL ->
+                List.of(
+                        Labels.wrapping(
+                                texts.get("aftercare.uninstall.stays", Map.of("name", spec.name())),
+                                "h-muted",
+                                "h-small"),
+                        confirmationField(new SimpleStringProperty(spec.name())));
+            case SNAPSHOT -> List.of(new SnapshotsPane(model));
+            case RESTORE -> List.of(confirmationField(new SimpleStringProperty(spec.name())));
+            case UPGRADE -> List.of(upgradeList());
+            case DRILL, SEALING_KEY, BUILD, GROWTH -> List.of();
+        };
+    }
+
+    private Node changeList() {
+        VBox rows = new CachingVBox(14);
+        model.cluster()
+                .statusProperty()
+                .getValue()
+                .ifPresent(status -> rows.getChildren()
+                        .setAll(new ChangeRows(status.prepared().plan(), texts)
+                                .of(model.cluster().dryRunProperty().getValue())));
+        UncachedScrollPane scroll =
+                UncachedScrollPane.focusableList("aftercare-changes", texts.get("review.changes.title"), rows);
+        scroll.setMaxHeight(CHANGE_LIST_MAX_HEIGHT);
+        return scroll;
+    }
+
+    /** Lists the current k3s version of each outdated node and the components that a subsequent repair upgrades. */
+    private Node upgradeList() {
+        VBox rows = new CachingVBox(6);
+        rows.setId("aftercare-versions");
+        model.upgradeProperty().getValue().ifPresent(upgrade -> {
+            upgrade.members()
+                    .forEach(member -> rows.getChildren()
+                            .add(new IconText(
+                                    Icon.NODE,
+                                    "h-accent",
+                                    texts.get(
+                                            "aftercare.upgrade.node",
+                                            Map.of(
+                                                    "node",
+                                                    member.name(),
+                                                    "from",
+                                                    member.version(),
+                                                    "to",
+                                                    upgrade.target().toString())),
+                                    "h-small")));
+            if (!upgrade.components().isEmpty()) {
+                rows.getChildren()
+                        .add(new IconText(
+                                Icon.WRENCH,
+                                "h-accent",
+                                texts.get(
+                                        "aftercare.upgrade.then",
+                                        Map.of("versions", HealthText.versions(upgrade.components(), texts))),
+                                "h-small"));
+            }
+        });
+        return rows;
+    }
+
+    private Node recoveryKitField() {
+        HBox row = field("aftercare-kit", new TextField(), "aftercare.kit-check.file", model.recoveryKitPathProperty());
+        Button choose = Buttons.of(
+                "aftercare-kit-choose",
+                Icon.OPEN,
+                texts.get("input.choose"),
+                () -> desktop.chooseFile(texts.get("aftercare.kit-check.file"))
+                        .ifPresent(path -> model.recoveryKitPathProperty().set(path.toString())));
+        row.getChildren().add(choose);
+        return row;
+    }
+
+    private Node nodeChooser() {
+        ComboBox<String> choice = new Dropdown<>(
+                "aftercare-node", texts.get("aftercare.removal.node"), texts.get("help.aftercare-node"), name -> name);
+        choice.setPromptText(texts.get("aftercare.removal.node.none"));
+        choice.getItems().setAll(spec.nodes().stream().map(NodeSpec::name).toList());
+        choice.valueProperty()
+                .addListener((observable, oldValue, newValue) ->
+                        model.selectionProperty().set(newValue == null ? "" : newValue));
+        return DialogField.row(texts.get("aftercare.removal.node"), choice);
+    }
+
+    /** Shows the fault tolerance without the node, and a confirmation checkbox if it decreases. */
+    private Node quorumImpact() {
+        Label summary = Labels.wrapping("", "h-small");
+        summary.setId("aftercare-quorum");
+        summary.setGraphicTextGap(10);
+        CheckBox acceptReducedTolerance = new CheckBox(texts.get("aftercare.removal.fewer"));
+        acceptReducedTolerance.setId("aftercare-fewer");
+        acceptReducedTolerance.setAccessibleText(acceptReducedTolerance.getText());
+        Buttons.withHelp(acceptReducedTolerance, texts.get("help.aftercare-fewer"));
+        acceptReducedTolerance.setWrapText(true);
+        acceptReducedTolerance.selectedProperty().bindBidirectional(model.reducedToleranceAcceptedProperty());
+        VBox box = new CachingVBox(8, summary, acceptReducedTolerance);
+        model.selectionProperty().subscribe(name -> {
+            Optional<MaintenanceViewModel.QuorumChange> quorum = model.quorumChange();
+            summary.setText(quorum.map(change -> texts.get(
+                            "aftercare.removal.quorum",
+                            Map.of(
+                                    "node",
+                                    name,
+                                    "servers",
+                                    String.valueOf(change.before().servers()),
+                                    "before",
+                                    String.valueOf(model.remainingTolerance(change.before(), "")),
+                                    "left",
+                                    String.valueOf(change.after().servers()),
+                                    "after",
+                                    String.valueOf(model.remainingTolerance(change.after(), name)),
+                                    "majority",
+                                    String.valueOf(change.after().majority()))))
+                    .orElse(""));
+            summary.setGraphic(
+                    model.reducesFaultTolerance() ? Icon.WARNING.create("h-warn") : Icon.INFO.create("h-running"));
+            summary.setVisible(quorum.isPresent());
+            summary.setManaged(quorum.isPresent());
+            acceptReducedTolerance.setVisible(model.reducesFaultTolerance());
+            acceptReducedTolerance.setManaged(model.reducesFaultTolerance());
+        });
+        return box;
+    }
+
+    /** Warns that an offline node comes back with everything that is on its disk. */
+    private Node offlineNodeWarning() {
+        VBox box = new CachingVBox();
+        box.setId("aftercare-returns");
+        box.managedProperty().bind(box.visibleProperty());
+        model.selectionProperty().subscribe(name -> {
+            box.getChildren()
+                    .setAll(new IconText(
+                            Icon.WARNING, "h-warn", texts.get("removal.returns", Map.of("node", name)), "h-small"));
+            box.setVisible(model.isSelectedNodeOffline());
+        });
+        return box;
+    }
+
+    /**
+     * Creates the confirmation field.
+     *
+     * @param name the text that the user must type, to prevent accidents
+     */
+    private Node confirmationField(ObservableValue<String> name) {
+        TextField input = new TextField();
+        input.promptTextProperty()
+                .bind(name.map(
+                        text -> text.isEmpty() ? "" : texts.get("aftercare.confirm.type", Map.of("name", text))));
+        input.accessibleHelpProperty()
+                .bind(input.promptTextProperty().map(text -> text.isEmpty() ? texts.get("help.aftercare-node") : text));
+        return field("aftercare-typed", input, "aftercare.confirm", model.confirmationTextProperty());
+    }
+
+    private HBox field(String id, TextField input, String key, StringProperty text) {
+        return DialogField.of(id, input, texts.get(key), text, model::confirm);
+    }
+}

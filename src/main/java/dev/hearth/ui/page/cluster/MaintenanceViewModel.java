@@ -1,0 +1,493 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.EtcdSnapshotListing;
+import dev.hearth.domain.cluster.LocalVolume;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.draft.MissingInput;
+import dev.hearth.ui.dryrun.DryRunTask.PlanSupplier;
+import dev.hearth.ui.members.ClusterMember;
+import dev.hearth.ui.wizard.AsyncValue;
+import dev.hearth.ui.wizard.PageContext;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleBooleanProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.property.SimpleStringProperty;
+import javafx.beans.property.StringProperty;
+import javafx.beans.value.ObservableValue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Confirms and starts maintenance operations on an existing cluster. Where possible, an operation is refused before
+ * anything is changed; otherwise it executes as an ordinary run. Used only on the FX thread.
+ */
+public final class MaintenanceViewModel {
+    private static final Logger LOG = LoggerFactory.getLogger(MaintenanceViewModel.class);
+    private final PageContext context;
+    private final ClusterViewModel cluster;
+    private final ObjectProperty<Optional<Confirmation>> confirmation = new SimpleObjectProperty<>(Optional.empty());
+    private final StringProperty selection = new SimpleStringProperty("");
+    private final StringProperty confirmationText = new SimpleStringProperty("");
+    private final StringProperty recoveryKitPath = new SimpleStringProperty("");
+    private final StringProperty passphrase = new SimpleStringProperty("");
+    private final BooleanProperty reducedToleranceAccepted = new SimpleBooleanProperty();
+    private final BooleanProperty volumeLossAccepted = new SimpleBooleanProperty();
+    private final BooleanProperty ready = new SimpleBooleanProperty();
+    private final ObjectProperty<List<Problem>> blockers = new SimpleObjectProperty<>(List.of());
+    private final AsyncValue<EtcdSnapshotListing> snapshots;
+    private final AsyncValue<List<LocalVolume>> volumes;
+    private final AsyncValue<PreparedPlan> preparation;
+    private Runnable onClosed = () -> {};
+    private Consumer<PreparedPlan> startHandler = prepared -> {};
+
+    /**
+     * An open confirmation and its cluster. The answer applies to that cluster even if another one is opened in the
+     * meantime.
+     */
+    record Confirmation(OperationType operation, ClusterDraft draft, ClusterSpec spec) {}
+
+    public MaintenanceViewModel(PageContext context, ClusterViewModel cluster) {
+        this.context = context;
+        this.cluster = cluster;
+        this.snapshots = new AsyncValue<>(context.background(), context.ui());
+        this.volumes = new AsyncValue<>(context.background(), context.ui());
+        this.preparation = new AsyncValue<>(context.background(), context.ui());
+        preparation
+                .stateProperty()
+                .addListener((observable, oldValue, newValue) ->
+                        newValue.value().ifPresentOrElse(this::startRun, this::recompute));
+        Stream.of(selection, confirmationText, recoveryKitPath)
+                .forEach(text -> text.addListener((observable, oldValue, newValue) -> recompute()));
+        selection.addListener((observable, oldValue, newValue) -> loadVolumes());
+        volumes.stateProperty().addListener((observable, oldValue, newValue) -> recompute());
+        Stream.of(reducedToleranceAccepted, volumeLossAccepted)
+                .forEach(flag -> flag.addListener((observable, oldValue, newValue) -> recompute()));
+        confirmation.addListener((observable, oldValue, newValue) -> cluster.setDialogOpen(newValue.isPresent()));
+        // Close the confirmation when its page is left or its plan changes.
+        cluster.onLeft(this::cancel);
+        context.draft().draftProperty().addListener((observable, oldValue, newValue) -> cancel());
+    }
+
+    /**
+     * Sets the handler that starts a run.
+     *
+     * @param handler runs the prepared plan
+     */
+    public void onStart(Consumer<PreparedPlan> handler) {
+        startHandler = handler;
+    }
+
+    /** Opens the confirmation and clears the input of the previous one. */
+    public void openConfirmation(OperationType operation) {
+        preparation.reset();
+        if (operation != OperationType.RESTORE) {
+            selection.set("");
+            snapshots.reset();
+        }
+        confirmationText.set("");
+        passphrase.set("");
+        reducedToleranceAccepted.set(false);
+        confirmation.set(context.draft()
+                .spec()
+                .map(spec -> new Confirmation(operation, context.draft().get(), spec)));
+        recoveryKitPath.set(spec().flatMap(spec -> Optional.ofNullable(spec.platform()))
+                .map(platform -> platform.recovery().file())
+                .orElse(""));
+        recompute();
+        if (operation == OperationType.SNAPSHOT && blockers.get().isEmpty()) {
+            spec().ifPresent(spec ->
+                    snapshots.load(() -> context.workbench().operations().snapshots(spec)));
+        }
+    }
+
+    /** Closes the confirmation without starting anything. */
+    public void cancel() {
+        preparation.reset();
+        snapshots.reset();
+        volumes.reset();
+        confirmation.set(Optional.empty());
+        Runnable callback = onClosed;
+        onClosed = () -> {};
+        callback.run();
+    }
+
+    /**
+     * Registers a one-time callback.
+     *
+     * @param callback called when the current confirmation closes, whatever the outcome
+     */
+    public void onConfirmationClosed(Runnable callback) {
+        onClosed = callback;
+    }
+
+    /** Starts the operation. Does nothing while input is missing. */
+    void confirm() {
+        confirmation.get().filter(request -> ready.get()).ifPresent(request -> {
+            PlanSupplier factory = planFactoryFor(request);
+            preparation.load(() -> {
+                // If the stored plan was changed externally, reloading it cancels this confirmation.
+                var _ = context.draft().syncWithStore();
+                return factory.prepare().withOperation(request.operation());
+            });
+        });
+    }
+
+    /** Opens a confirmation and answers it in one call. */
+    public void openAndConfirm(
+            OperationType operation, String name, String typedName, boolean acceptsReducedTolerance) {
+        openConfirmation(operation);
+        selection.set(name);
+        // The volume list is not displayed on this path, and the removal checks for volumes itself.
+        volumes.reset();
+        confirmationText.set(typedName);
+        reducedToleranceAccepted.set(acceptsReducedTolerance);
+        confirm();
+    }
+
+    private PlanSupplier planFactoryFor(Confirmation request) {
+        ClusterSpec spec = request.spec();
+        String name = selection.get();
+        AcceptedRisks acceptedRisks = new AcceptedRisks(reducedToleranceAccepted.get(), volumeLossAccepted.get());
+        return switch (request.operation()) {
+            case REMOVAL ->
+                () -> context.workbench()
+                        .operations()
+                        .removeNode(spec, findNode(spec, name), acceptedRisks, Optional.empty());
+            case UNINSTALL -> () -> context.workbench().operations().uninstall(spec);
+            case DRILL -> () -> context.workbench().operations().testFailover(spec);
+            case KIT_CHECK ->
+                recoveryKitCheckFactory(spec, Path.of(recoveryKitPath.get().strip()), passphrase.get());
+            case REPAIR -> () -> context.workbench().operations().repair(spec);
+            case SEALING_KEY -> () -> context.workbench().operations().rotateSealingKey(spec);
+            case SNAPSHOT -> () -> context.workbench().operations().takeSnapshot(spec);
+            case RESTORE -> () -> context.workbench().operations().restore(spec, name);
+            case UPGRADE -> () -> context.workbench().operations().upgrade(spec);
+            case BUILD, GROWTH -> () -> context.workbench().prepare(spec);
+        };
+    }
+
+    /**
+     * Stores the entered passphrase under a separate reference. It may be wrong or valid only for an old copy, so it
+     * must not replace the passphrase that encrypts the next recovery kit.
+     */
+    private PlanSupplier recoveryKitCheckFactory(ClusterSpec spec, Path file, String enteredPassphrase) {
+        if (enteredPassphrase.isEmpty()) {
+            return () -> context.workbench().operations().verifyRecoveryKit(spec, file, SecretRef.recoveryPassphrase());
+        }
+        context.workbench().secrets().put(SecretRef.checkPassphrase(), Secret.of(enteredPassphrase));
+        return () -> context.workbench().operations().verifyRecoveryKit(spec, file, SecretRef.checkPassphrase());
+    }
+
+    /** Loads the selected node's volumes and resets the acceptance, which applies to one node only. */
+    private void loadVolumes() {
+        volumeLossAccepted.set(false);
+        volumes.reset();
+        confirmation
+                .get()
+                .filter(request -> request.operation() == OperationType.REMOVAL
+                        && !selection.get().isEmpty()
+                        && OperationPreconditions.checkNodeRemoval(request.spec(), selection.get())
+                                .isEmpty())
+                .ifPresent(request -> {
+                    NodeSpec departingNode = findNode(request.spec(), selection.get());
+                    volumes.load(() -> context.workbench().operations().localVolumes(request.spec(), departingNode));
+                });
+    }
+
+    private static NodeSpec findNode(ClusterSpec spec, String name) {
+        return spec.nodes().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void startRun(PreparedPlan prepared) {
+        cancel();
+        startHandler.accept(prepared);
+    }
+
+    /** Reloads the stored plan after a run. A node removal changes it, even if the run fails afterwards. */
+    public void onRunEnded() {
+        cluster.invalidatePlan();
+        context.background().execute(() -> {
+            try {
+                var _ = context.draft().syncWithStore();
+            } catch (ProblemException e) {
+                LOG.info("the draft does not follow what is stored: {}", e.getMessage());
+            }
+        });
+    }
+
+    private void recompute() {
+        List<Problem> violations = confirmation.get().map(this::findBlockers).orElse(List.of());
+        AsyncValue.State<PreparedPlan> prepared = preparation.stateProperty().getValue();
+        // A preparation failure is displayed but does not block a retry, because its cause may have been fixed.
+        blockers.set(
+                Stream.concat(prepared.problem().stream(), violations.stream()).toList());
+        ready.set(!prepared.loading()
+                && violations.isEmpty()
+                && confirmation.get().filter(this::isInputComplete).isPresent());
+    }
+
+    private List<Problem> findBlockers(Confirmation request) {
+        ClusterSpec spec = request.spec();
+        List<Problem> found = new ArrayList<>();
+        // A missing secret prevents access to the nodes, and the page shows where to enter it. A wrong secret does not
+        // block, because the correct one may be lost for good.
+        cluster.statusProperty()
+                .getValue()
+                .ifPresent(status -> status.secretProblems().forEach((step, problem) -> {
+                    if (step.node() != null && found.isEmpty() && MissingInput.isMissingSecret(problem)) {
+                        found.add(problem);
+                    }
+                }));
+        switch (request.operation()) {
+            case DRILL -> OperationPreconditions.checkFailoverTest(spec).ifPresent(found::add);
+            case SEALING_KEY ->
+                OperationPreconditions.checkSealingKeyRotation(spec)
+                        .or(() -> checkRecoveryPassphrase(spec))
+                        .ifPresent(found::add);
+            case UNINSTALL, RESTORE, UPGRADE ->
+                OperationPreconditions.checkClusterWideChange(spec).ifPresent(found::add);
+            case REMOVAL -> {
+                if (!selection.get().isEmpty()) {
+                    OperationPreconditions.checkNodeRemoval(spec, selection.get())
+                            .ifPresentOrElse(
+                                    found::add,
+                                    () ->
+                                            found.addAll(context
+                                                    .workbench()
+                                                    .check(request.draft().withoutNode(selection.get()))
+                                                    .problems()
+                                                    .stream()
+                                                    .filter(Problem::isBlocking)
+                                                    .toList()));
+                }
+            }
+            default -> {}
+        }
+        return found;
+    }
+
+    /**
+     * Checks up front for the passphrase. The new key is written to the recovery kit, and a run would reach that step
+     * only at its end.
+     */
+    private Optional<Problem> checkRecoveryPassphrase(ClusterSpec spec) {
+        SecretRef ref = SecretRef.recoveryPassphrase();
+        return context.workbench()
+                        .secrets()
+                        .find(ref)
+                        .filter(secret -> !secret.isEmpty())
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of(Problem.blocking(
+                        ProblemCode.KIT_PASSPHRASE_MISSING,
+                        Map.of(
+                                "path",
+                                Objects.requireNonNull(spec.platform())
+                                        .recovery()
+                                        .file(),
+                                "name",
+                                ref.name())));
+    }
+
+    private boolean isInputComplete(Confirmation request) {
+        ClusterSpec spec = request.spec();
+        return switch (request.operation()) {
+            case REPAIR -> cluster.dryRunProperty().getValue().count() > 0;
+            case KIT_CHECK -> !recoveryKitPath.get().isBlank();
+            case REMOVAL ->
+                !selection.get().isEmpty()
+                        && OperationPreconditions.checkConfirmation(confirmationText.get(), selection.get())
+                                .isEmpty()
+                        && (reducedToleranceAccepted.get() || !reducesFaultTolerance())
+                        && (volumeLossAccepted.get() || losesNoVolumes());
+            case UNINSTALL ->
+                OperationPreconditions.checkConfirmation(confirmationText.get(), spec.name())
+                        .isEmpty();
+            case RESTORE ->
+                selectedSnapshot().isPresent()
+                        && OperationPreconditions.checkConfirmation(confirmationText.get(), spec.name())
+                                .isEmpty();
+            case UPGRADE -> upgradeProperty().getValue().isPresent();
+            case DRILL, SEALING_KEY, BUILD, GROWTH, SNAPSHOT -> true;
+        };
+    }
+
+    /** Returns the quorum with and without the selected node, or empty if that node is not a server. */
+    Optional<QuorumChange> quorumChange() {
+        return spec().flatMap(spec -> spec.servers().size() < 2
+                ? Optional.empty()
+                : spec.servers().stream()
+                        .filter(server -> server.name().equals(selection.get()))
+                        .findFirst()
+                        .map(server -> new QuorumChange(
+                                spec.quorum(), spec.withoutNode(server).quorum())));
+    }
+
+    /**
+     * Returns whether removing the selected server reduces the fault tolerance. Removing a server that is already
+     * unhealthy does not.
+     */
+    boolean reducesFaultTolerance() {
+        return quorumChange()
+                        .filter(quorum -> quorum.after().faultTolerance()
+                                < quorum.before().faultTolerance())
+                        .isPresent()
+                && !isSelectedServerUnhealthy();
+    }
+
+    /**
+     * Returns whether no volumes are known to be lost. If the cluster could not be queried, the removal checks again
+     * and is refused if it finds any.
+     */
+    private boolean losesNoVolumes() {
+        AsyncValue.State<List<LocalVolume>> found = volumes.stateProperty().getValue();
+        return !found.loading() && found.value().orElse(List.of()).isEmpty();
+    }
+
+    private boolean isSelectedServerUnhealthy() {
+        return unhealthyServers().anyMatch(member -> member.name().equals(selection.get()));
+    }
+
+    private Stream<ClusterMember> unhealthyServers() {
+        return cluster.liveProperty().getValue().stream()
+                .flatMap(live -> live.members().stream())
+                .filter(member -> member.role() == NodeRole.SERVER && !member.isHealthy());
+    }
+
+    /**
+     * Returns how many more servers can fail, counting unhealthy servers as failed.
+     *
+     * @param removedNode name of a removed server that is not counted, or an empty string
+     */
+    long remainingTolerance(Quorum quorum, String removedNode) {
+        return Math.max(
+                0,
+                quorum.faultTolerance()
+                        - unhealthyServers()
+                                .filter(member -> !member.name().equals(removedNode))
+                                .count());
+    }
+
+    /** Returns whether the API server reports the selected node as not Ready. */
+    boolean isSelectedNodeOffline() {
+        return cluster.liveProperty().getValue().stream()
+                .flatMap(live -> live.members().stream())
+                .anyMatch(member -> member.name().equals(selection.get())
+                        && member.isReported()
+                        && !member.ready().equals("True"));
+    }
+
+    /**
+     * The effect of a removal on the quorum.
+     *
+     * @param after the quorum without the node
+     */
+    record QuorumChange(Quorum before, Quorum after) {}
+
+    private Optional<ClusterSpec> spec() {
+        return confirmation.get().map(Confirmation::spec);
+    }
+
+    /** The state of the snapshot query. */
+    public ObservableValue<AsyncValue.State<EtcdSnapshotListing>> snapshotsProperty() {
+        return snapshots.stateProperty();
+    }
+
+    /** Returns the snapshot to restore. */
+    Optional<EtcdSnapshot> selectedSnapshot() {
+        return snapshots.stateProperty().getValue().value().stream()
+                .flatMap(found -> found.all().stream())
+                .filter(each -> each.name().equals(selection.get()))
+                .findFirst();
+    }
+
+    /** The available upgrade, if any. */
+    ObservableValue<Optional<UpgradeOffer>> upgradeProperty() {
+        return cluster.statusProperty().map(status -> status.flatMap(UpgradeOffer::of));
+    }
+
+    ClusterViewModel cluster() {
+        return cluster;
+    }
+
+    Texts texts() {
+        return context.texts();
+    }
+
+    /** The open confirmation, if any. */
+    ObservableValue<Optional<Confirmation>> confirmationProperty() {
+        return confirmation;
+    }
+
+    /** The name of the node to remove or of the snapshot to restore. Empty while nothing is selected. */
+    StringProperty selectionProperty() {
+        return selection;
+    }
+
+    /** The name that the user typed as confirmation, to prevent accidents. */
+    StringProperty confirmationTextProperty() {
+        return confirmationText;
+    }
+
+    StringProperty recoveryKitPathProperty() {
+        return recoveryKitPath;
+    }
+
+    /** The recovery kit's passphrase. If empty, the known passphrase is used. */
+    StringProperty passphraseProperty() {
+        return passphrase;
+    }
+
+    /** Whether the user accepts a reduced fault tolerance. */
+    BooleanProperty reducedToleranceAcceptedProperty() {
+        return reducedToleranceAccepted;
+    }
+
+    /** The state of the query for the volumes that are lost with the selected node. */
+    ObservableValue<AsyncValue.State<List<LocalVolume>>> volumesProperty() {
+        return volumes.stateProperty();
+    }
+
+    /** Whether the user accepts the loss of those volumes. */
+    BooleanProperty volumeLossAcceptedProperty() {
+        return volumeLossAccepted;
+    }
+
+    /** Whether the operation can be started. */
+    ObservableValue<Boolean> readyProperty() {
+        return ready;
+    }
+
+    /** The problems that prevent the operation. */
+    ObservableValue<List<Problem>> blockersProperty() {
+        return blockers;
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.release.AvailableUpgrade;
+import dev.hearth.domain.release.K3sVersion;
+import dev.hearth.ui.members.ClusterMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * An available upgrade: a newer k3s patch release, newer components, or both.
+ *
+ * @param members the nodes that do not run the target k3s version yet
+ * @param components the component versions that a subsequent repair installs
+ */
+record UpgradeOffer(List<ClusterMember> members, K3sVersion target, SortedMap<String, String> components) {
+    UpgradeOffer {
+        members = List.copyOf(members);
+    }
+
+    /**
+     * Returns the upgrade. Empty if all nodes are up to date, if a node runs a version without an upgrade path, or if
+     * nodes were not created by Hearth.
+     */
+    static Optional<UpgradeOffer> of(ClusterStatus status) {
+        List<ClusterMember> knownMembers = status.live().stream()
+                .flatMap(live -> live.members().stream())
+                .filter(ClusterMember::isReported)
+                .toList();
+        List<String> running = knownMembers.stream().map(ClusterMember::version).toList();
+        AvailableUpgrade upgrade = status.prepared().upgrade();
+        Optional<K3sVersion> target =
+                K3sVersion.parse(upgrade.selectK3sTarget(running).version());
+        if (target.isEmpty() || status.prepared().spec().nodes().stream().anyMatch(NodeSpec::adopted)) {
+            return Optional.empty();
+        }
+        List<ClusterMember> outdated = knownMembers.stream()
+                .filter(member -> !member.version().equals(target.get().toString()))
+                .toList();
+        return upgrade.upgradesFrom(running).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new UpgradeOffer(outdated, target.get(), upgrade.newerComponents()));
+    }
+
+    /** Returns the distinct k3s versions of the outdated nodes. */
+    List<String> runningVersions() {
+        return members.stream().map(ClusterMember::version).distinct().sorted().toList();
+    }
+}

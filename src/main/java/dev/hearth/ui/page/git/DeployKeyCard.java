@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.git;
+
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.CopyableTextArea;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+
+/** Shows the public deploy key, to be pasted at the Git host. */
+final class DeployKeyCard extends CachingVBox {
+    DeployKeyCard(GitViewModel model, Texts texts, DesktopIntegration desktop) {
+        Button show = Buttons.of("deploy-key-show", Icon.KEY, texts.get("git.key.show"), model::showKey);
+        Button open = Buttons.of(
+                "deploy-key-open",
+                Icon.LINK,
+                texts.get("git.key.open"),
+                () -> DeployKeyPages.findUrl(model.git().location()).ifPresent(desktop::browse));
+        open.visibleProperty()
+                .bind(model.gitProperty()
+                        .map(git -> DeployKeyPages.findUrl(git.location()).isPresent()));
+        open.managedProperty().bind(open.visibleProperty());
+        CopyableTextArea key = new CopyableTextArea("deploy-key", texts.get("git.key.public"), texts);
+        key.enableWrapping();
+        key.visibleProperty().bind(model.connectionTest().publicKeyProperty().isNotEmpty());
+        key.managedProperty().bind(key.visibleProperty());
+        model.connectionTest().publicKeyProperty().subscribe(line -> key.setContent(line, 3));
+        Label instructions = Labels.wrapping("", "h-small");
+        instructions
+                .textProperty()
+                .bind(model.gitProperty()
+                        .map(git -> texts.get(git.key().isBlank() ? "git.key.how" : "git.key.how.own")));
+        Card card = new Card(Icon.KEY, texts.get("git.key.title"), instructions, new HBox(8, show, open), key);
+        card.setSpacing(10);
+        getChildren().add(card);
+        visibleProperty().bind(model.kind().map(kind -> kind == RepositoryKind.SSH));
+        managedProperty().bind(visibleProperty());
+    }
+}

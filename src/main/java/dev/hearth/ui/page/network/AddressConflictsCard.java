@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.network;
+
+import dev.hearth.domain.network.AddressConflict;
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.AddressPlan;
+import dev.hearth.domain.network.ConflictCode;
+import dev.hearth.domain.network.DhcpAdvice;
+import dev.hearth.domain.network.DiscoveredDevice;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.fx.Icon;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.Node;
+import javafx.scene.control.CheckBox;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
+
+/** Lists IP address conflicts with both owners, and the DHCP range to configure on the router. */
+final class AddressConflictsCard extends CachingVBox {
+    private final NetworkViewModel model;
+    private final Texts texts;
+    private final AddressOwnerLabels labels;
+    private final VBox rows = new CachingVBox(8);
+    /** The checkboxes of responding devices. Their labels include the age of the sighting. */
+    private final Map<CheckBox, DiscoveredDevice> deviceCheckBoxes = new HashMap<>();
+
+    AddressConflictsCard(NetworkViewModel model, AddressOwnerLabels labels, Texts texts) {
+        this.model = model;
+        this.texts = texts;
+        this.labels = labels;
+        rows.setId("conflicts");
+        Card card = new Card(Icon.SHIELD, texts.get("network.check.title"), rows);
+        VBox.setVgrow(card, Priority.ALWAYS);
+        getChildren().add(card);
+        model.claimsProperty().addListener((observable, oldValue, newValue) -> show());
+        model.noFreeAddressesProperty().addListener((observable, oldValue, newValue) -> show());
+        model.scan().addressesInUseProperty().addListener((observable, oldValue, newValue) -> show());
+        model.scan().vendorsProperty().addListener((observable, oldValue, newValue) -> updateDeviceLabels());
+        show();
+    }
+
+    /** Updates ages and vendors in place, which preserves the focus. */
+    void updateDeviceLabels() {
+        deviceCheckBoxes.forEach((checkBox, sighting) ->
+                checkBox.setText(sighting.address() + " (" + labels.describeSighting(sighting) + ")"));
+    }
+
+    /** Rebuilds the rows and restores the focus, also when a keyboard shortcut has undone a checkbox change. */
+    private void show() {
+        Optional<String> focused = deviceCheckBoxes.keySet().stream()
+                .filter(Node::isFocused)
+                .map(Node::getId)
+                .findFirst();
+        rebuildRows();
+        focused.map(id -> lookup("#" + id)).ifPresent(Node::requestFocus);
+    }
+
+    private void rebuildRows() {
+        List<AddressConflict> conflicts = model.conflicts().getValue();
+        rows.getChildren().clear();
+        deviceCheckBoxes.clear();
+        if (model.noFreeAddressesProperty().getValue()) {
+            rows.getChildren().add(row(Icon.WARNING, "h-warn", texts.get("network.no-room")));
+        }
+        for (AddressConflict conflict : conflicts) {
+            boolean blocks = conflict.code() != ConflictCode.POOL_TOO_SMALL;
+            rows.getChildren()
+                    .add(row(
+                            blocks ? Icon.ERROR : Icon.WARNING,
+                            blocks ? "h-failed" : "h-warn",
+                            labels.describeConflict(conflict)));
+        }
+        model.scan()
+                .addressesInUseProperty()
+                .get()
+                .forEach(usage -> rows.getChildren().add(inUseRow(usage)));
+        boolean anyForeign =
+                model.scan().addressesInUseProperty().get().stream().anyMatch(usage -> !usage.areAllOwned());
+        if (conflicts.isEmpty() && model.plan().isPresent() && !anyForeign) {
+            rows.getChildren().add(row(Icon.OK, "h-done", texts.get("network.no-conflicts")));
+        } else if (conflicts.isEmpty() && model.plan().isEmpty()) {
+            rows.getChildren().add(row(Icon.PENDING, "h-muted", texts.get("network.incomplete")));
+        }
+        updateDeviceLabels();
+        routerAdvice().ifPresent(advice -> rows.getChildren().add(row(Icon.INFO, "h-running", advice)));
+    }
+
+    /**
+     * Creates the row for planned addresses that are in use. The device may be one of the user's that will be removed.
+     */
+    private Node inUseRow(NetworkScanViewModel.AddressesInUse usage) {
+        String message = texts.get("network.busy", Map.of("owner", labels.ownerLabel(usage.owner())));
+        VBox box = new CachingVBox(
+                4,
+                row(
+                        usage.areAllOwned() ? Icon.INFO : Icon.WARNING,
+                        usage.areAllOwned() ? "h-running" : "h-warn",
+                        message));
+        usage.devices()
+                .forEach(sighting -> box.getChildren().add(indented(ownDeviceCheckBox(usage, sighting, message))));
+        return box;
+    }
+
+    private CheckBox ownDeviceCheckBox(
+            NetworkScanViewModel.AddressesInUse usage, DiscoveredDevice sighting, String message) {
+        String id = "busy-" + sighting.address().toString().replace('.', '-');
+        CheckBox checkBox = new CheckBox();
+        checkBox.setId(id);
+        checkBox.setWrapText(true);
+        checkBox.setMinHeight(USE_PREF_SIZE);
+        checkBox.setSelected(usage.ownAddresses().contains(sighting.address()));
+        checkBox.accessibleTextProperty().bind(checkBox.textProperty().map(text -> message + " " + text));
+        checkBox.setOnAction(event -> model.scan().setOwnDevice(sighting, checkBox.isSelected()));
+        Buttons.withHelp(checkBox, texts.get(usage.owner().equals(AddressOwner.VIP) ? "help.busy.vip" : "help.busy"));
+        deviceCheckBoxes.put(checkBox, sighting);
+        return checkBox;
+    }
+
+    private static Node indented(Node node) {
+        HBox box = new HBox(node);
+        box.getStyleClass().add("h-finding-detail");
+        return box;
+    }
+
+    private Optional<String> routerAdvice() {
+        if (model.plan().filter(plan -> plan.lan().dhcp() == null).isPresent()) {
+            return Optional.of(texts.get("network.router.unknown"));
+        }
+        return model.plan()
+                .flatMap(plan -> DhcpAdvice.of(plan)
+                        .map(advice -> texts.get(
+                                "network.router." + adviceKey(plan, advice),
+                                Map.of(
+                                        "first",
+                                        advice.recommended().first().toString(),
+                                        "last",
+                                        advice.recommended().last().toString()))));
+    }
+
+    /**
+     * Selects the advice. A node may stay in the DHCP range if it has a reservation; the VIP and the MetalLB pool may
+     * not.
+     */
+    private String adviceKey(AddressPlan plan, DhcpAdvice advice) {
+        boolean nodesInRange = model.conflicts().getValue().isEmpty()
+                && plan.lan().nodes().values().stream().anyMatch(advice.current()::contains);
+        return !advice.requiresChange() ? "keep" : nodesInRange ? "nodes" : "change";
+    }
+
+    private static Node row(Icon icon, String style, String text) {
+        var label = Labels.wrapping(text);
+        HBox.setHgrow(label, Priority.ALWAYS);
+        HBox row = new HBox(10, icon.create(style), label);
+        row.setAlignment(Pos.TOP_LEFT);
+        row.setAccessibleText(text);
+        return row;
+    }
+}

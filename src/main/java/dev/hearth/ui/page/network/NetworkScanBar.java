@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.network;
+
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.RelativeTime;
+import dev.hearth.ui.fx.DelayedBusyIndicator;
+import dev.hearth.ui.fx.Icon;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import javafx.beans.value.ObservableValue;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+
+/** The button that scans the network, and the age of the last scan. */
+final class NetworkScanBar extends HBox {
+    private final NetworkScanViewModel model;
+    private final Texts texts;
+    private final InstantSource clock;
+    private final Button scanButton;
+    private final ObservableValue<NetworkScanViewModel.State> displayedState;
+    private final Label status = Labels.wrapping("", "h-small", "h-muted");
+
+    NetworkScanBar(NetworkScanViewModel model, Texts texts, InstantSource clock) {
+        super(10);
+        this.model = model;
+        this.texts = texts;
+        this.clock = clock;
+        scanButton = Buttons.of("look", Icon.SEARCH, texts.get("look.begin"), model::toggleScan);
+        Buttons.withHelp(scanButton, texts.get("help.look")).setMinWidth(USE_PREF_SIZE);
+        status.setId("look-said");
+        HBox.setHgrow(status, Priority.ALWAYS);
+        setAlignment(Pos.CENTER_LEFT);
+        getChildren().addAll(scanButton, status);
+        displayedState = DelayedBusyIndicator.of(
+                model.stateProperty(), NetworkScanViewModel.State::isScanning, NetworkScanViewModel.State.NEVER);
+        displayedState.addListener((observable, oldValue, newValue) -> updateStatus());
+        model.stateProperty().subscribe(this::updateButton);
+        model.occupancy().addListener((observable, oldValue, newValue) -> updateStatus());
+        updateStatus();
+    }
+
+    /**
+     * Updates the button immediately, without the busy indicator's delay, so that its label always matches its action.
+     */
+    private void updateButton(NetworkScanViewModel.State state) {
+        scanButton.setText(
+                texts.get(state.isScanning() ? "look.stop" : state.lastScan().isEmpty() ? "look.begin" : "look.again"));
+        scanButton.setGraphic((state.isScanning() ? Icon.CANCELLED : Icon.SEARCH).create());
+    }
+
+    private String lastScanText(Instant at, String count) {
+        String text = texts.get(
+                "look.looked", Map.of("age", RelativeTime.format(at, clock.instant(), texts), "count", count));
+        return model.isPartialScan() ? text + " " + texts.get("look.part") : text;
+    }
+
+    /** Updates the status text, including the age. */
+    void updateStatus() {
+        NetworkScanViewModel.State state = displayedState.getValue();
+        String count = String.valueOf(model.occupancy().getValue().devices().size());
+        status.setText(
+                state.isScanning()
+                        ? texts.get(
+                                state.done() < state.total() ? "look.looking" : "look.asking",
+                                Map.of("done", String.valueOf(state.done()), "of", String.valueOf(state.total())))
+                        : state.lastScan()
+                                .map(at -> lastScanText(at, count))
+                                .orElse(
+                                        count.equals("0")
+                                                ? texts.get("look.never")
+                                                : texts.get("look.nodes", Map.of("count", count))));
+    }
+}

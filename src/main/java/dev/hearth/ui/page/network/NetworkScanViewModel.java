@@ -1,0 +1,294 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.network;
+
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.network.AddressClaims;
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.DiscoveredDevice;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.NetworkScanResult;
+import dev.hearth.domain.network.NetworkScanTargets;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.draft.UndoHistory;
+import dev.hearth.ui.wizard.AsyncValue;
+import dev.hearth.ui.wizard.PageContext;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.value.ObservableValue;
+
+/**
+ * Scans the LAN on request and reports planned IP addresses that are already in use. The user can mark a device as
+ * their own, which is trusted and stored with the plan.
+ */
+public final class NetworkScanViewModel {
+    private static final Map<AddressOwner, String> FIELD_BY_OWNER = Map.of(
+            AddressOwner.VIP,
+            "network.vip",
+            AddressOwner.POOL,
+            "network.pool",
+            AddressOwner.TRAEFIK,
+            "network.traefik");
+    private static final List<AddressOwner> ORDER = List.of(AddressOwner.VIP, AddressOwner.TRAEFIK, AddressOwner.POOL);
+
+    private final PageContext context;
+    private final DraftModel model;
+    private final ObservableValue<Optional<AddressClaims>> claims;
+    private final UndoHistory<?> history;
+    private final AsyncValue<ScanResult> scan;
+    private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.NEVER);
+    private final ReadOnlyObjectWrapper<List<AddressesInUse>> addressesInUse = new ReadOnlyObjectWrapper<>(List.of());
+    /** Vendor names by MAC address. The name is empty for an unregistered prefix. */
+    private final ReadOnlyObjectWrapper<Map<String, String>> vendors = new ReadOnlyObjectWrapper<>(Map.of());
+
+    /**
+     * The progress of the scan.
+     *
+     * @param total the number of addresses being scanned, or 0 while no scan runs
+     * @param lastScan when the last complete scan finished
+     */
+    public record State(int done, int total, Optional<Instant> lastScan) {
+        static final State NEVER = new State(0, 0, Optional.empty());
+
+        public boolean isScanning() {
+            return total > 0;
+        }
+    }
+
+    /**
+     * Planned addresses that are in use.
+     *
+     * @param ownAddresses the addresses of devices that the user marked as their own
+     */
+    public record AddressesInUse(AddressOwner owner, List<DiscoveredDevice> devices, Set<Ipv4> ownAddresses) {
+        public AddressesInUse {
+            devices = List.copyOf(devices);
+            ownAddresses = Set.copyOf(ownAddresses);
+        }
+
+        /** Returns whether the user marked all the devices as their own. */
+        public boolean areAllOwned() {
+            return devices.stream().map(DiscoveredDevice::address).allMatch(ownAddresses::contains);
+        }
+
+        /** Lists the other devices with their IP address, MAC address and name, as evidence for a problem. */
+        String describeForeignDevices() {
+            return devices.stream()
+                    .filter(sighting -> !ownAddresses.contains(sighting.address()))
+                    .map(sighting -> (sighting.address() + " " + sighting.mac() + " " + sighting.name())
+                            .strip()
+                            .replaceAll(" +", " "))
+                    .collect(Collectors.joining(", "));
+        }
+    }
+
+    /**
+     * Creates the view model.
+     *
+     * @param history the page's undo history, which also covers marking a device
+     */
+    NetworkScanViewModel(PageContext context, ObservableValue<Optional<AddressClaims>> claims, UndoHistory<?> history) {
+        this.context = context;
+        this.model = context.draft();
+        this.claims = claims;
+        this.history = history;
+        this.scan = new AsyncValue<>(context.background(), context.ui());
+        scan.stateProperty().addListener((observable, oldValue, newValue) -> {
+            if (oldValue.loading() && !newValue.loading()) {
+                newValue.value().ifPresentOrElse(this::onScanFinished, this::markIdle);
+            }
+        });
+        claims.addListener((observable, oldValue, newValue) -> recompute());
+        model.occupancyProperty().addListener((observable, oldValue, newValue) -> {
+            recompute();
+            findVendors(newValue);
+        });
+        model.draftProperty().addListener((observable, oldValue, newValue) -> recompute());
+        // Another cluster may be on a network that has not been scanned.
+        model.onOpened(() -> {
+            stop();
+            state.set(State.NEVER);
+        });
+    }
+
+    public ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    public ReadOnlyObjectProperty<List<AddressesInUse>> addressesInUseProperty() {
+        return addressesInUse.getReadOnlyProperty();
+    }
+
+    /** The devices found by the workstation or by nodes. */
+    public ObservableValue<NetworkScanResult> occupancy() {
+        return model.occupancyProperty();
+    }
+
+    /** The vendors of the devices found, by MAC address. Updated shortly after the devices. */
+    public ReadOnlyObjectProperty<Map<String, String>> vendorsProperty() {
+        return vendors.getReadOnlyProperty();
+    }
+
+    private void findVendors(NetworkScanResult occupancy) {
+        Set<String> macs = occupancy.devices().values().stream()
+                .map(DiscoveredDevice::mac)
+                .filter(mac -> !mac.isEmpty() && !vendors.get().containsKey(mac))
+                .collect(Collectors.toSet());
+        if (!macs.isEmpty()) {
+            context.background().execute(() -> {
+                Map<String, String> found = context.workbench().vendors().findVendors(macs);
+                context.ui().execute(() -> {
+                    Map<String, String> merged = new HashMap<>(vendors.get());
+                    macs.forEach(mac -> merged.put(mac, found.getOrDefault(mac, "")));
+                    vendors.set(Map.copyOf(merged));
+                });
+            });
+        }
+    }
+
+    /** Returns whether the subnet is too large to scan completely. */
+    boolean isPartialScan() {
+        return claims.getValue()
+                .filter(value -> !NetworkScanTargets.coversWholeSubnet(value.subnet()))
+                .isPresent();
+    }
+
+    /** Starts a scan, or stops a running one and keeps the previous results. */
+    public void toggleScan() {
+        if (state.get().isScanning()) {
+            stop();
+        } else {
+            claims.getValue()
+                    .map(NetworkScanTargets::of)
+                    .filter(targets -> !targets.isEmpty())
+                    .ifPresent(this::startScan);
+        }
+    }
+
+    void stop() {
+        scan.reset();
+    }
+
+    private void markIdle() {
+        state.set(new State(0, 0, state.get().lastScan()));
+    }
+
+    private void startScan(List<Ipv4> targets) {
+        Optional<Instant> previousScan = state.get().lastScan();
+        state.set(new State(0, targets.size(), previousScan));
+        List<NodeSpec> nodes = ClusterDraftValidator.parseNodes(model.get());
+        scan.load(() -> {
+            NetworkScanResult found = context.workbench()
+                    .networkScanner()
+                    .scan(targets, nodes, done -> context.ui().execute(() -> onProgress(done)));
+            return new ScanResult(targets, found);
+        });
+    }
+
+    private void onProgress(int done) {
+        State current = state.get();
+        if (current.isScanning() && done > current.done()) {
+            state.set(new State(done, current.total(), current.lastScan()));
+        }
+    }
+
+    private void onScanFinished(ScanResult result) {
+        state.set(new State(0, 0, Optional.of(context.clock().instant())));
+        model.occupancyProperty().set(model.occupancyProperty().get().afterScan(result.targets(), result.found()));
+    }
+
+    private record ScanResult(List<Ipv4> targets, NetworkScanResult found) {}
+
+    /**
+     * Marks or unmarks a device as the user's own. A marked device blocks neither the preflight checks nor the build.
+     */
+    public void setOwnDevice(DiscoveredDevice sighting, boolean owned) {
+        history.runAsStep(() -> model.edit(draft -> draft.withDecisions(draft.decisions()
+                .toggleAccepted(List.of(PreflightDecisions.knownDeviceId(sighting.address())), owned))));
+    }
+
+    private void recompute() {
+        List<AddressesInUse> found = new ArrayList<>();
+        claims.getValue()
+                .ifPresent(allClaims -> ORDER.forEach(
+                        owner -> findAddressesInUse(allClaims, owner).ifPresent(found::add)));
+        addressesInUse.set(List.copyOf(found));
+        model.reportProblems(
+                "look",
+                found.stream()
+                        .filter(usage -> !usage.areAllOwned())
+                        .map(NetworkScanViewModel::problem)
+                        .toList());
+    }
+
+    /** Returns the addresses of devices that are neither nodes nor marked as the user's own. */
+    List<Ipv4> foreignAddresses() {
+        Set<String> nodeMacs = claims.getValue().map(this::nodeMacs).orElse(Set.of());
+        return model.occupancyProperty().get().devices().values().stream()
+                .filter(sighting -> !nodeMacs.contains(sighting.mac())
+                        && !model.get().decisions().isKnownDevice(sighting.address()))
+                .map(DiscoveredDevice::address)
+                .toList();
+    }
+
+    /** Returns the MAC addresses of the nodes. */
+    private Set<String> nodeMacs(AddressClaims allClaims) {
+        return allClaims.list().stream()
+                .filter(claim -> claim.owner().kind() == AddressOwner.Kind.NODE)
+                .flatMap(claim -> model
+                        .occupancyProperty()
+                        .get()
+                        .findDevice(claim.addresses().first())
+                        .stream())
+                .map(DiscoveredDevice::mac)
+                .filter(mac -> !mac.isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<AddressesInUse> findAddressesInUse(AddressClaims allClaims, AddressOwner owner) {
+        NetworkScanResult occupancy = model.occupancyProperty().get();
+        Set<String> nodeMacs = nodeMacs(allClaims);
+        // An address claimed by another owner is an overlap, which is reported elsewhere. A device with a node's MAC
+        // address is this cluster.
+        List<DiscoveredDevice> devices = allClaims.of(owner).map(occupancy::devicesIn).orElse(List.of()).stream()
+                .filter(sighting -> !nodeMacs.contains(sighting.mac())
+                        && allClaims.list().stream()
+                                .noneMatch(claim -> isOtherOwner(claim.owner(), owner)
+                                        && claim.addresses().contains(sighting.address())))
+                .toList();
+        return devices.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new AddressesInUse(
+                        owner,
+                        devices,
+                        devices.stream()
+                                .filter(sighting -> model.get().decisions().isKnownDevice(sighting.address()))
+                                .map(DiscoveredDevice::address)
+                                .collect(Collectors.toSet())));
+    }
+
+    private static boolean isOtherOwner(AddressOwner claimed, AddressOwner owner) {
+        return (claimed.kind() != AddressOwner.Kind.DHCP && !FIELD_BY_OWNER.containsKey(claimed))
+                || (owner.equals(AddressOwner.POOL) && claimed.equals(AddressOwner.TRAEFIK));
+    }
+
+    private static Problem problem(AddressesInUse usage) {
+        boolean vip = usage.owner().equals(AddressOwner.VIP);
+        return Problem.warning(
+                        vip ? ProblemCode.PREFLIGHT_VIP_TAKEN : ProblemCode.PREFLIGHT_POOL_TAKEN,
+                        Map.of("found", usage.describeForeignDevices()))
+                .withField(FieldPath.of(FIELD_BY_OWNER.getOrDefault(usage.owner(), "network.pool")));
+    }
+}

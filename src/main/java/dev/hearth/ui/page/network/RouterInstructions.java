@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.network;
+
+import dev.hearth.domain.network.AddressClaims;
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.DiscoveredDevice;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.NetworkScanResult;
+import dev.hearth.i18n.Texts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Generates router instructions for this plan: the DHCP range and a reservation for each node. */
+final class RouterInstructions {
+    private final Texts texts;
+
+    RouterInstructions(Texts texts) {
+        this.texts = texts;
+    }
+
+    /**
+     * Returns the instructions.
+     *
+     * @param dhcpRange the DHCP range that the router should use
+     * @param occupancy provides the nodes' MAC addresses, where known
+     */
+    String format(RouterType router, AddressRange dhcpRange, AddressClaims claims, NetworkScanResult occupancy) {
+        Map<String, String> numbers = Map.of(
+                "first",
+                dhcpRange.first().toString(),
+                "last",
+                dhcpRange.last().toString(),
+                "count",
+                String.valueOf(dhcpRange.size()),
+                "start",
+                String.valueOf(
+                        dhcpRange.first().bits() - claims.subnet().first().bits()));
+        List<String> lines = new ArrayList<>(List.of(texts.get("router." + router.id() + ".range", numbers)));
+        List<String> hosts = claims.list().stream()
+                .filter(claim -> claim.owner().kind() == AddressOwner.Kind.NODE)
+                .map(claim -> reservationLine(
+                        router, claim.owner().name(), claim.addresses().first(), occupancy))
+                .toList();
+        if (!hosts.isEmpty()) {
+            lines.add("");
+            lines.add(texts.get("router." + router.id() + ".hosts"));
+            lines.addAll(hosts);
+        }
+        if (router == RouterType.OPENWRT) {
+            lines.add("");
+            lines.add(texts.get("router.openwrt.end"));
+        }
+        return String.join("\n", lines);
+    }
+
+    private String reservationLine(RouterType router, String name, Ipv4 address, NetworkScanResult occupancy) {
+        Optional<String> mac =
+                occupancy.findDevice(address).map(DiscoveredDevice::mac).filter(text -> !text.isEmpty());
+        Map<String, String> values = Map.of(
+                "name",
+                name,
+                "address",
+                address.toString(),
+                "mac",
+                mac.orElseGet(() -> texts.get("router.mac", Map.of("name", name))),
+                // A valid uci section name. It must be stable, because dnsmasq does not start if an address is reserved
+                // twice.
+                "section",
+                "hearth_" + name.replace('-', '_'));
+        String key = router != RouterType.OPENWRT
+                ? "router.host"
+                : mac.isPresent() ? "router.openwrt.host" : "router.openwrt.unseen";
+        return texts.get(key, values);
+    }
+}

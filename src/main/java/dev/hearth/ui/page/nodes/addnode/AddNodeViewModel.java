@@ -1,0 +1,426 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.addnode;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.Preflight;
+import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.Report;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.draft.FieldModel;
+import dev.hearth.ui.dryrun.DeferredSteps;
+import dev.hearth.ui.dryrun.DryRunResult;
+import dev.hearth.ui.dryrun.DryRunTask;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.page.nodes.preflight.PreflightViewModel;
+import dev.hearth.ui.wizard.PageContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds a node to an existing cluster: host details, preflight checks and a review of the changes. It uses its own
+ * draft, so cancelling changes nothing and going back keeps the input. Used only on the FX thread.
+ */
+public final class AddNodeViewModel implements DryRunTask.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(AddNodeViewModel.class);
+    private static final Duration PORT_PROBE_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The steps of the dialog, in order. */
+    enum Step {
+        WHERE,
+        CHECKS,
+        REVIEW
+    }
+
+    private final PageContext context;
+    private final NodesViewModel clusterNodes;
+    private final DraftModel draft;
+    private final NodesViewModel nodes;
+    private final DryRunTask dryRunTask;
+    private final RecoveryPassphrasePrompt kitPassphrase;
+    private final MissingSecretFields missingSecrets;
+    private final int index;
+    private final ObjectProperty<Step> step = new SimpleObjectProperty<>(Step.WHERE);
+    private final ObjectProperty<DryRunResult> dryRun = new SimpleObjectProperty<>(DryRunResult.empty());
+    private final ObjectProperty<Optional<PreparedPlan>> reviewedPlan = new SimpleObjectProperty<>(Optional.empty());
+    private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of());
+    private final ObjectProperty<Optional<LocalNetwork.TcpProbeResult.State>> sshReachability =
+            new SimpleObjectProperty<>(Optional.empty());
+    private Optional<PreparedPlan> plan = Optional.empty();
+    private DeferredSteps postponed = DeferredSteps.NONE;
+    private boolean started;
+    private boolean keepNode;
+    private ClusterDraft previousDraft = ClusterDraft.empty();
+    private Consumer<PreparedPlan> startHandler = prepared -> {};
+
+    /**
+     * Creates the view model.
+     *
+     * @param clusterNodes the nodes of the cluster to join; updated when the run starts
+     * @param fieldsByPath looks up the fields of all pages by path, for secrets that have not been entered yet
+     */
+    public AddNodeViewModel(
+            PageContext context, NodesViewModel clusterNodes, Function<String, FieldModel> fieldsByPath) {
+        this.context = context;
+        this.clusterNodes = clusterNodes;
+        this.draft = new DraftModel(context.workbench()::check, context.draft().get());
+        PageContext dialogContext = new PageContext(
+                context.workbench(), draft, context.texts(), context.ui(), context.background(), context.clock());
+        this.nodes = new NodesViewModel(dialogContext, this::inspect);
+        this.dryRunTask = new DryRunTask(context.workbench(), context.background(), context.ui());
+        this.kitPassphrase = new RecoveryPassphrasePrompt(context, draft);
+        this.missingSecrets = new MissingSecretFields(draft, kitPassphrase, fieldsByPath, this::storeSecrets);
+        nodes.preflight().stateProperty().addListener((observable, oldValue, newValue) -> {
+            switch (newValue.phase()) {
+                case RUNNING -> missingSecrets.reset();
+                case FINISHED ->
+                    missingSecrets.request(nodes.preflight().unresolvedFindings().stream()
+                            .flatMap(finding -> Optional.ofNullable(finding.problem()).stream())
+                            .toList());
+                case NOT_RUN -> {}
+            }
+        });
+        nodes.add();
+        // Default to an agent, because adding a server to an odd number does not improve fault tolerance.
+        context.draft()
+                .spec()
+                .map(ClusterSpec::quorum)
+                .filter(quorum -> quorum.isHighlyAvailable() && quorum.servers() % 2 == 1)
+                .ifPresent(oddQuorum -> nodes.field("nodes.role").textProperty().set("agent"));
+        index = draft.get().nodes().size() - 1;
+        context.draft()
+                .spec()
+                .flatMap(spec -> spec.addresses().suggestNodeAddress())
+                .ifPresent(address -> nodes.field("nodes.host").textProperty().set(address.toString()));
+        nodes.field("nodes.host").onFocusLost(this::probeSshPort);
+        probeSshPort();
+    }
+
+    /**
+     * Sets the handler that starts the run.
+     *
+     * @param handler runs the prepared plan
+     */
+    public void onStart(Consumer<PreparedPlan> handler) {
+        startHandler = handler;
+    }
+
+    /** Runs the preflight checks on the new machine and the join checks on the cluster. */
+    private Report inspect(ClusterSpec extendedSpec) throws InterruptedException {
+        NodeSpec newNode = extendedSpec.nodes().get(index);
+        Report report = context.workbench().preflight().inspect(extendedSpec);
+        List<Finding> findings = new ArrayList<>(report.findingsAbout(newNode.name()));
+        try {
+            findings.addAll(context.workbench().operations().checkJoin(extendedSpec, newNode));
+        } catch (ProblemException e) {
+            findings.add(new Finding("add.health", "", Preflight.Status.BLOCKING, "", e.problem()));
+        }
+        return report.withFindings(findings);
+    }
+
+    /** Probes the SSH port at the entered address, where the new machine should respond. */
+    private void probeSshPort() {
+        Optional<Ipv4> address = Ipv4.parse(host());
+        sshReachability.set(Optional.empty());
+        address.ifPresent(target -> context.background().execute(() -> {
+            try {
+                LocalNetwork.TcpProbeResult.State reachState = context.workbench()
+                        .network()
+                        .probeTcp(target, 22, PORT_PROBE_TIMEOUT)
+                        .state();
+                context.ui().execute(() -> {
+                    if (host().equals(target.toString())) {
+                        sshReachability.set(Optional.of(reachState));
+                    }
+                });
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }));
+    }
+
+    private String host() {
+        return nodes.field("nodes.host").textProperty().get().strip();
+    }
+
+    /** Advances to the next step, or shows the missing input. */
+    void next() {
+        switch (step.get()) {
+            case WHERE -> {
+                if (draft.spec().isPresent()) {
+                    step.set(Step.CHECKS);
+                    if (!nodes.preflight().isResultCurrent()) {
+                        runChecks();
+                    }
+                } else {
+                    nodes.showProblems();
+                }
+            }
+            case CHECKS -> {
+                if (missingSecrets.wasEdited() || !nodes.preflight().isResultCurrent()) {
+                    runChecks();
+                } else if (nodes.onPrimaryAction()) {
+                    step.set(Step.REVIEW);
+                    startDryRun();
+                }
+            }
+            case REVIEW -> {
+                if (missingSecrets.wasEdited()) {
+                    startDryRun();
+                } else {
+                    verifyKitAndStart();
+                }
+            }
+        }
+    }
+
+    /** Returns to the previous step and keeps the input. */
+    void back() {
+        stop();
+        step.set(step.get() == Step.REVIEW ? Step.CHECKS : Step.WHERE);
+    }
+
+    /** Stops all background work without changing anything. */
+    void stop() {
+        nodes.stop();
+        dryRunTask.cancel();
+        kitPassphrase.stop();
+    }
+
+    /**
+     * Stores the secrets. The cluster's default passwords apply to the new node unless it has its own, so the order is:
+     * remove its cleared secrets, store the defaults, store its own.
+     */
+    private void storeSecrets() {
+        nodes.secrets().storeFor(draft.get());
+        clusterNodes.secrets().storeFor(draft.get());
+        nodes.secrets().storeFor(draft.get());
+    }
+
+    private void runChecks() {
+        if (nodes.preflight().stateProperty().get().phase() != PreflightViewModel.Phase.RUNNING) {
+            storeSecrets();
+            nodes.runPreflight(() -> {});
+        }
+    }
+
+    private void startDryRun() {
+        missingSecrets.reset();
+        dryRun.set(DryRunResult.empty());
+        reviewedPlan.set(Optional.empty());
+        problems.set(List.of());
+        draft.spec()
+                .ifPresent(spec ->
+                        dryRunTask.start(() -> context.workbench().operations().addNode(spec), this));
+    }
+
+    @Override
+    public void onPlanned(PreparedPlan prepared) {
+        plan = Optional.of(prepared);
+    }
+
+    @Override
+    public void onEntries(PreparedPlan prepared, List<JournalEntry> entries) {
+        dryRun.set(dryRun.get().with(entries, prepared));
+        if (DryRunTask.containsRunEnd(entries)) {
+            postponed = DeferredSteps.of(dryRun.get().failed(), prepared.plan());
+            List<Problem> failures = dryRun.get().failed().entrySet().stream()
+                    .filter(each -> !postponed.steps().contains(each.getKey()))
+                    .map(Map.Entry::getValue)
+                    .toList();
+            missingSecrets.request(Stream.concat(failures.stream(), postponed.problems().stream())
+                    .toList());
+            missingSecrets.requestKitPassphrase();
+            List<Problem> blockers = new ArrayList<>(failures.stream()
+                    .filter(problem -> !MissingSecretFields.isSecretProblem(problem))
+                    .toList());
+            if (existingNodeChangeCount() > 0) {
+                blockers.add(Problem.blocking(
+                        ProblemCode.OTHERS_WOULD_CHANGE,
+                        Map.of("found", String.valueOf(existingNodeChangeCount()), "nodes", existingNodeNames())));
+            }
+            problems.set(List.copyOf(blockers));
+            reviewedPlan.set(plan.map(fullPlan -> fullPlan.without(postponed.steps())));
+        }
+    }
+
+    @Override
+    public void onFailed(Problem problem) {
+        problems.set(List.of(problem));
+    }
+
+    /** Returns the number of changes on existing nodes, excluding firewall rules. */
+    int existingNodeChangeCount() {
+        return (int) changesOnExistingNodes()
+                .filter(change -> change.verb() != PlannedChange.Verb.OPEN)
+                .count();
+    }
+
+    /**
+     * Returns the firewall rules to add on existing nodes. A firewall remediation chosen for them also covers the new
+     * node.
+     */
+    List<PlannedChange> firewallChanges() {
+        return changesOnExistingNodes()
+                .filter(change -> change.verb() == PlannedChange.Verb.OPEN)
+                .toList();
+    }
+
+    /** Returns the names of the cluster objects whose pods restart on all nodes. */
+    String restartedWorkloads() {
+        return dryRun.get().changesAt("cluster").stream()
+                .filter(PlannedChange::affectsAllNodes)
+                .map(PlannedChange::subject)
+                .collect(Collectors.joining(", "));
+    }
+
+    private Stream<PlannedChange> changesOnExistingNodes() {
+        return context.draft().spec().stream()
+                .flatMap(spec -> spec.nodes().stream())
+                .flatMap(node -> dryRun.get().changesAt(node.name()).stream());
+    }
+
+    /** Returns the names of the existing nodes. */
+    String existingNodeNames() {
+        return context.draft().spec().stream()
+                .flatMap(spec -> spec.nodes().stream())
+                .map(NodeSpec::name)
+                .collect(Collectors.joining(", "));
+    }
+
+    private void verifyKitAndStart() {
+        if (canContinue()) {
+            kitPassphrase.verify(() -> reviewedPlan.get().ifPresent(this::startRun));
+        }
+    }
+
+    private void startRun(PreparedPlan prepared) {
+        stop();
+        started = true;
+        previousDraft = context.draft().get();
+        context.draft()
+                .lastRunProperty()
+                .addListener((observable, oldValue, newValue) -> keepNode = keepNode
+                        || newValue.filter(run -> run.hasMadeChanges()
+                                        || run.outcome()
+                                                .filter(RunEvent.Outcome.READY::equals)
+                                                .isPresent())
+                                .isPresent());
+        context.draft().set(draft.get());
+        // The node is joining, so undo must not remove it from the plan.
+        clusterNodes.history().clear();
+        nodes.secrets().copyOverridesTo(index, clusterNodes.secrets());
+        clusterNodes.secrets().storeFor(draft.get());
+        startHandler.accept(prepared);
+    }
+
+    /**
+     * Called when the user abandons the started run. Removes the node from the plan if the run neither changed anything
+     * nor found it already joined, for example because another Hearth instance held the lock. Otherwise the node would
+     * be reported missing forever. This method blocks.
+     */
+    public void revertIfNotJoined() {
+        ClusterStore store = context.workbench().clusters();
+        try {
+            if (!keepNode && store.load(previousDraft.name()).equals(draft.get())) {
+                store.save(previousDraft);
+                var _ = context.draft().syncWithStore();
+            }
+        } catch (ProblemException e) {
+            LOG.info("the plan keeps the node that did not join: {}", e.getMessage());
+        }
+    }
+
+    /** Closes the dialog. Unless the run has started, nothing is changed. */
+    public void cancel() {
+        stop();
+        if (!started) {
+            kitPassphrase.clear();
+        }
+    }
+
+    /** Returns whether the user can advance. */
+    boolean canContinue() {
+        return switch (step.get()) {
+            case WHERE -> true;
+            case CHECKS -> nodes.preflight().stateProperty().get().phase() != PreflightViewModel.Phase.RUNNING;
+            case REVIEW ->
+                missingSecrets.wasEdited()
+                        || (reviewedPlan.get().isPresent()
+                                && problems.get().isEmpty()
+                                && !missingSecrets.isBlocked()
+                                && !kitPassphrase.isMissing());
+        };
+    }
+
+    PageContext context() {
+        return context;
+    }
+
+    DraftModel draft() {
+        return draft;
+    }
+
+    NodesViewModel nodes() {
+        return nodes;
+    }
+
+    RecoveryPassphrasePrompt kitPassphrase() {
+        return kitPassphrase;
+    }
+
+    /** Returns the steps that the last dry run postponed, which the join does not wait for. */
+    DeferredSteps postponed() {
+        return postponed;
+    }
+
+    MissingSecretFields missingSecrets() {
+        return missingSecrets;
+    }
+
+    ObservableValue<Step> stepProperty() {
+        return step;
+    }
+
+    ObservableValue<DryRunResult> dryRunProperty() {
+        return dryRun;
+    }
+
+    /** The plan without its postponed steps, once the dry run has finished. */
+    ObservableValue<Optional<PreparedPlan>> reviewedPlanProperty() {
+        return reviewedPlan;
+    }
+
+    /** The problems that prevent the run. */
+    ObservableValue<List<Problem>> problemsProperty() {
+        return problems;
+    }
+
+    /** The state of the SSH port at the entered address. Empty while it is unknown. */
+    ObservableValue<Optional<LocalNetwork.TcpProbeResult.State>> sshReachabilityProperty() {
+        return sshReachability;
+    }
+}

@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.addnode;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.draft.FieldModel;
+import dev.hearth.ui.draft.SecretField;
+import dev.hearth.ui.wizard.BackgroundTask;
+import dev.hearth.ui.wizard.PageContext;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Asks for the recovery kit's passphrase and verifies it against the existing kit before the run starts. A changed plan
+ * must be written to the kit, and the run would reach that step only after the node has joined.
+ */
+final class RecoveryPassphrasePrompt {
+    static final String PATH = "growth.passphrase";
+    private final PageContext context;
+    private final DraftModel draft;
+    private final SecretField input;
+    private Optional<BackgroundTask> verification = Optional.empty();
+    private boolean required;
+
+    RecoveryPassphrasePrompt(PageContext context, DraftModel draft) {
+        this.context = context;
+        this.draft = draft;
+        this.input = new SecretField(draft, context.workbench().secrets(), SecretRef.recoveryPassphrase(), PATH);
+    }
+
+    FieldModel field() {
+        return input.field();
+    }
+
+    /** Returns whether the passphrase must be asked for. Once true, it stays true whatever is typed. */
+    boolean isRequired() {
+        required |= kitPath().isPresent() && findPassphrase().isEmpty();
+        return required;
+    }
+
+    boolean isMissing() {
+        return isRequired() && findPassphrase().isEmpty();
+    }
+
+    /** Verifies the passphrase in the background and continues if it decrypts the kit. */
+    void verify(Runnable onVerified) {
+        stop();
+        Optional<Path> kit = kitPath().filter(ignored -> required);
+        Optional<Secret> passphrase = findPassphrase();
+        if (kit.isEmpty() || passphrase.isEmpty()) {
+            onVerified.run();
+            return;
+        }
+        BackgroundTask work = new BackgroundTask(context.background(), context.ui());
+        verification = Optional.of(work);
+        work.run(() -> {
+            try {
+                var _ = context.workbench().recoveryKits().readFiles(kit.get(), passphrase.get());
+                work.publish(onVerified);
+            } catch (ProblemException e) {
+                work.publish(() -> showProblem(e.problem()));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+    }
+
+    /** Cancels the verification, so that nothing starts whatever its result. */
+    void stop() {
+        verification.ifPresent(BackgroundTask::cancel);
+        verification = Optional.empty();
+    }
+
+    private void showProblem(Problem problem) {
+        draft.reportProblems(PATH, List.of(problem.withField(FieldPath.of(PATH))));
+        field().markTouched();
+    }
+
+    /** Discards the input when no run was started, because it may be wrong. */
+    void clear() {
+        input.clear();
+    }
+
+    private Optional<Path> kitPath() {
+        return draft.spec()
+                .map(ClusterSpec::platform)
+                .map(PlatformSpec::recovery)
+                .map(recovery -> Path.of(recovery.file()));
+    }
+
+    private Optional<Secret> findPassphrase() {
+        return context.workbench().secrets().find(SecretRef.recoveryPassphrase());
+    }
+}

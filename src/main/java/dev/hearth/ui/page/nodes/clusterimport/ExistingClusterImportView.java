@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.clusterimport;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.Node;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.clusterimport.ImportView;
+import dev.hearth.ui.clusterimport.ImportViewModel;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.TextRow;
+import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.page.nodes.clusterimport.ExistingClusterImportViewModel.Inspection;
+import dev.hearth.ui.page.nodes.editor.SshSettingsForm;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.VBox;
+
+/** Asks for the address and SSH access of a cluster not created by Hearth, then shows what was found there. */
+public final class ExistingClusterImportView implements ImportView {
+    private final ExistingClusterImportViewModel model;
+    private final Texts texts;
+    private final VBox form = new CachingVBox(9);
+    private final TextRow name;
+
+    public ExistingClusterImportView(ExistingClusterImportViewModel model, Texts texts, DesktopIntegration desktop) {
+        this.model = model;
+        this.texts = texts;
+        this.name = new TextRow(model.name(), "name", texts).compact();
+        TextRow host = new TextRow(model.nodes().field("nodes.host"), "nodes.host", texts, "h-mono").compact();
+        TextRow address = new TextRow(model.nodes().field("nodes.address"), "nodes.address", texts, "h-mono").compact();
+        address.visibleProperty()
+                .bind(model.draft()
+                        .draftProperty()
+                        .map(draft -> isHostName(draft.nodes().getFirst().host().strip())));
+        form.getChildren()
+                .addAll(
+                        Labels.wrapping(texts.get("adoption.what")),
+                        name,
+                        kubeconfigRow(desktop),
+                        host,
+                        address,
+                        new SshSettingsForm("ssh", model.nodes(), texts, desktop));
+    }
+
+    /** Creates the row that takes the server address from a kubeconfig. The address stays visible and editable. */
+    private HBox kubeconfigRow(DesktopIntegration desktop) {
+        String label = texts.get("adoption.kubeconfig");
+        Button choose = Buttons.withHelp(
+                Buttons.of(
+                        "adoption-kubeconfig",
+                        Icon.OPEN,
+                        texts.get("input.choose"),
+                        () -> desktop.chooseFile(texts.get("adoption.kubeconfig.choose"))
+                                .ifPresent(model::loadKubeconfig)),
+                texts.get("help.adoption-kubeconfig"));
+        choose.setAccessibleText(label + ": " + choose.getText().replace("_", ""));
+        VBox column = new CachingVBox(6, choose);
+        HBox.setHgrow(column, Priority.ALWAYS);
+        model.serversProperty()
+                .subscribe(state -> column.getChildren()
+                        .setAll(Stream.concat(
+                                        Stream.of(choose),
+                                        state.value().stream().map(this::serverList))
+                                .toList()));
+        HBox row = new HBox(Labels.singleLine(label, "h-field-label"), column);
+        row.getStyleClass().add("h-field");
+        return row;
+    }
+
+    private javafx.scene.Node serverList(List<Node> serverNodes) {
+        return new IconText(
+                Icon.NODES,
+                "h-accent",
+                texts.get(
+                        "adoption.kubeconfig.found",
+                        Map.of(
+                                "nodes",
+                                serverNodes.stream()
+                                        .map(ExistingClusterImportView::displayName)
+                                        .collect(Collectors.joining(", ")))));
+    }
+
+    private static boolean isHostName(String host) {
+        return !host.isEmpty() && Ipv4.parse(host).isEmpty();
+    }
+
+    @Override
+    public String keyPrefix() {
+        return "adoption";
+    }
+
+    @Override
+    public Icon icon() {
+        return Icon.ADOPT;
+    }
+
+    @Override
+    public double height() {
+        return 520;
+    }
+
+    @Override
+    public Region form() {
+        return form;
+    }
+
+    @Override
+    public javafx.scene.Node initialFocus() {
+        return name.input();
+    }
+
+    @Override
+    public Optional<Region> result() {
+        return model.lookupProperty().getValue().value().map(this::resultView);
+    }
+
+    private Region resultView(Inspection result) {
+        ClusterDraft draft = result.adoption().draft();
+        List<javafx.scene.Node> lines = new ArrayList<>();
+        lines.add(new IconText(
+                Icon.NODES, "h-accent", texts.get("adoption.servers", Map.of("nodes", nodeNames(draft, "server")))));
+        if (draft.nodes().stream().anyMatch(node -> node.role().equals("agent"))) {
+            lines.add(new IconText(
+                    Icon.NODE, "h-accent", texts.get("adoption.agents", Map.of("nodes", nodeNames(draft, "agent")))));
+        }
+        lines.add(new IconText(
+                Icon.NETWORK,
+                "h-accent",
+                texts.get(
+                        "adoption.network",
+                        Map.of(
+                                "subnet",
+                                orNone(draft.network().subnet()),
+                                "gateway",
+                                orNone(draft.network().gateway()),
+                                "vip",
+                                orNone(draft.network().vip()),
+                                "pool",
+                                orNone(draft.network().pool())))));
+        boolean complete = result.spec().isPresent();
+        lines.add(new IconText(
+                complete ? Icon.OK : Icon.NOT_CHECKED,
+                complete ? "h-done" : "h-warn",
+                texts.get(complete ? "adoption.whole" : "adoption.questions")));
+        if (result.adoption().isCreatedByHearth()) {
+            lines.add(new IconText(Icon.OK, "h-done", texts.get("adoption.own")));
+        }
+        result.problems().forEach(problem -> lines.add(ImportView.problemNode(problem, texts)));
+        lines.add(new IconText(
+                Icon.UNTOUCHED,
+                "h-accent",
+                texts.get(result.adoption().unmanaged().isEmpty() ? "adoption.stays.none" : "adoption.stays")));
+        result.adoption()
+                .unmanaged()
+                .forEach(setting -> lines.add(Labels.wrapping(setting, "h-mono", "h-small", "h-muted")));
+        return new CachingVBox(10, lines.toArray(javafx.scene.Node[]::new));
+    }
+
+    private String orNone(String text) {
+        return text.isEmpty() ? texts.get("adoption.nothing") : text;
+    }
+
+    private static String nodeNames(ClusterDraft draft, String role) {
+        return draft.nodes().stream()
+                .filter(node -> node.role().equals(role))
+                .map(ExistingClusterImportView::displayName)
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String displayName(Node node) {
+        return node.host().isEmpty() ? node.name() : node.name() + " (" + node.host() + ")";
+    }
+
+    @Override
+    public ImportViewModel viewModel() {
+        return model;
+    }
+}

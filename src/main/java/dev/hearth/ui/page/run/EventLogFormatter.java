@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.ui.Workbench.LogLevel;
+import dev.hearth.ui.Workbench.LogLine;
+import dev.hearth.ui.graph.PlanLabels;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/** Formats each run event as a log line. Probes, polls and progress updates produce none. */
+final class EventLogFormatter {
+    private final PlanLabels labels;
+
+    EventLogFormatter(PlanLabels labels) {
+        this.labels = labels;
+    }
+
+    Optional<LogLine> format(JournalEntry entry, Plan plan) {
+        LogLevel level = entry.event() instanceof RunEvent.StepFailed || entry.event() instanceof RunEvent.RunProblem
+                ? LogLevel.PROBLEM
+                : LogLevel.EVENT;
+        return text(entry.event(), "", fact -> fact)
+                .map(text -> entry.event() instanceof RunEvent.StepEvent stepEvent
+                        ? LogLine.of(entry.at(), stepEvent.step(), level, text, plan)
+                        : new LogLine(entry.at(), "", "", level, text))
+                .map(line -> line.withText(
+                        text(entry.event(), line.step(), labels::evidence).orElse("")));
+    }
+
+    /**
+     * Formats an event.
+     *
+     * @param step the step name, or empty for none; it follows the status so that the status stays visible in a narrow
+     *     pane
+     * @param translator translates evidence
+     */
+    private Optional<String> text(RunEvent event, String step, UnaryOperator<String> translator) {
+        return switch (event) {
+            case RunEvent.StepActing e ->
+                stepText(
+                        step,
+                        StepStatus.ACTING,
+                        e.attempt() == 1
+                                ? translator.apply(e.reason())
+                                : translator.apply(e.reason()) + " #" + e.attempt());
+            case RunEvent.StepSatisfied e -> stepText(step, StepStatus.SATISFIED, translator.apply(e.evidence()));
+            case RunEvent.StepDone e -> stepText(step, StepStatus.DONE, translator.apply(e.evidence()));
+            case RunEvent.StepFailed e -> stepText(step, StepStatus.FAILED, failureText(e));
+            case RunEvent.StepSkipped e ->
+                stepText(step, StepStatus.SKIPPED, e.rootFailure().value());
+            case RunEvent.StepCancelled e -> stepText(step, StepStatus.CANCELLED, "");
+            case RunEvent.StepWouldAct e -> stepText(step, StepStatus.NEEDED, translator.apply(e.reason()));
+            case RunEvent.StepUnknown e -> stepText(step, StepStatus.NEEDED, e.after());
+            case RunEvent.StepProbing e -> Optional.empty();
+            case RunEvent.StepProgress e -> Optional.empty();
+            case RunEvent.StepVerifying e -> Optional.empty();
+            case RunEvent.RunStarted e ->
+                Optional.of(labels.texts()
+                        .get(
+                                "run.log.started",
+                                Map.of("count", Integer.toString(e.steps().size()))));
+            case RunEvent.CancelRequested e ->
+                Optional.of(labels.texts()
+                        .get("run.phase." + (e.cancel() == RunEvent.CancelMode.NOW ? "stopping" : "finishing")));
+            case RunEvent.RunProblem e ->
+                Optional.of(ProblemText.of(e.problem(), labels.texts()).found());
+            case RunEvent.RunEnded e ->
+                Optional.of(labels.texts().get("run.phase." + e.outcome().name().toLowerCase(java.util.Locale.ROOT))
+                        + " " + PlanLabels.formatDuration(e.duration()));
+        };
+    }
+
+    private String failureText(RunEvent.StepFailed failed) {
+        String detail = failed.problem().detail();
+        return ProblemText.of(failed.problem(), labels.texts()).title() + (detail.isBlank() ? "" : ": " + detail);
+    }
+
+    private Optional<String> stepText(String step, StepStatus status, String fact) {
+        String prefix = (labels.shortLabel(status) + " " + step).strip();
+        return Optional.of(
+                fact.isBlank() ? prefix : labels.texts().get("run.log.step", Map.of("status", prefix, "fact", fact)));
+    }
+}

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import java.util.Locale;
+
+/** The phase of the run shown on the page. */
+enum RunPhase {
+    /** No run has been started. */
+    IDLE,
+    RUNNING,
+    /** Running steps finish, and no new ones start. */
+    FINISHING,
+    /** Running steps are being interrupted. */
+    STOPPING,
+    READY,
+    FAILED,
+    CANCELLED;
+
+    static RunPhase of(RunState state) {
+        return state.outcome()
+                .map(outcome -> switch (outcome) {
+                    case READY -> RunPhase.READY;
+                    case FAILED -> RunPhase.FAILED;
+                    case CANCELLED -> RunPhase.CANCELLED;
+                })
+                .orElseGet(() -> state.cancelMode()
+                        .map(cancel -> cancel == RunEvent.CancelMode.NOW ? STOPPING : FINISHING)
+                        .orElse(RUNNING));
+    }
+
+    /**
+     * Returns the phase after an update. Updates that were already queued when the user asked to stop do not revert the
+     * stop.
+     */
+    RunPhase next(RunState state) {
+        RunPhase reported = of(state);
+        return isRunning() && reported.isRunning() && compareTo(reported) > 0 ? this : reported;
+    }
+
+    boolean isRunning() {
+        return this == RUNNING || this == FINISHING || this == STOPPING;
+    }
+
+    boolean isStopped() {
+        return this == FAILED || this == CANCELLED;
+    }
+
+    /** Returns the ID used in the text keys {@code run.phase.*} and in pseudo-classes. */
+    String id() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

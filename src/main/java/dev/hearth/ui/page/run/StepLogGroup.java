@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import dev.hearth.ui.Workbench.LogLevel;
+import dev.hearth.ui.Workbench.LogLine;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The log lines of one step in one run. Its row shows the start time and the latest event. */
+final class StepLogGroup {
+    private final List<LogLine> lines = new ArrayList<>();
+    private LogLine newest;
+    private boolean expanded;
+    /** The number of its lines that currently have rows. */
+    private int visibleLines;
+
+    StepLogGroup(LogLine first) {
+        newest = first;
+        add(first);
+    }
+
+    void add(LogLine line) {
+        lines.add(line);
+        if (line.level() != LogLevel.OUTPUT || newest.level() == LogLevel.OUTPUT) {
+            newest = line;
+        }
+    }
+
+    LogRow row() {
+        return new LogRow(
+                new LogLine(lines.getFirst().at(), newest.step(), newest.component(), newest.level(), newest.text()),
+                this,
+                lines.size());
+    }
+
+    boolean isExpanded() {
+        return expanded;
+    }
+
+    /**
+     * Expands or collapses the group.
+     *
+     * @return the number of rows that were below it before
+     */
+    int toggle() {
+        expanded = !expanded;
+        int before = visibleLines;
+        visibleLines = 0;
+        return before;
+    }
+
+    /** Returns rows for the lines that have none yet. */
+    List<LogRow> takeNewRows() {
+        List<LogRow> rows = lines.subList(visibleLines, lines.size()).stream()
+                .map(line -> new LogRow(line, this, 0))
+                .toList();
+        visibleLines = lines.size();
+        return rows;
+    }
+
+    /** Returns the number of rows below its own. */
+    int visibleLineCount() {
+        return visibleLines;
+    }
+}

@@ -1,0 +1,132 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.summary;
+
+import atlantafx.base.theme.Styles;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.CopyableTextField;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.fx.Icon;
+import java.util.List;
+import java.util.Optional;
+import javafx.beans.value.ObservableValue;
+import javafx.scene.Node;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import javafx.util.Subscription;
+
+/** Hands Argo CD's initial admin password, stored on this workstation, over to the user. */
+final class AdminPasswordCard extends CachingVBox {
+    private final AdminPasswordViewModel model;
+    private final String cluster;
+    private final Texts texts;
+    private final VBox content = new CachingVBox(8);
+    private final Subscription subscription;
+
+    /**
+     * Creates the card.
+     *
+     * @param state the state to display, or empty to display nothing
+     */
+    AdminPasswordCard(
+            AdminPasswordViewModel model,
+            ObservableValue<Optional<AdminPasswordViewModel.State>> state,
+            String cluster,
+            Texts texts) {
+        this.model = model;
+        this.cluster = cluster;
+        this.texts = texts;
+        content.setId("done-password-card");
+        getChildren().add(new Card(Icon.LOCK, texts.get("done.password"), content));
+        subscription = state.subscribe(this::show);
+    }
+
+    /** Unsubscribes when another card replaces this one. */
+    void dispose() {
+        subscription.unsubscribe();
+    }
+
+    private void show(Optional<AdminPasswordViewModel.State> state) {
+        boolean hadFocus =
+                getScene() != null && content.lookupAll(".button").stream().anyMatch(Node::isFocused);
+        content.getChildren()
+                .setAll(state.map(this::contentFor).orElseGet(() -> List.of(Labels.wrapping("", "h-small"))));
+        if (hadFocus) {
+            content.applyCss();
+            content.lookupAll(".button").stream()
+                    .filter(button -> !button.getId().endsWith("-copy"))
+                    .findFirst()
+                    .ifPresent(Node::requestFocus);
+        }
+    }
+
+    private List<Node> contentFor(AdminPasswordViewModel.State state) {
+        return switch (state.phase()) {
+            case UNKNOWN -> List.of(message("done.password.looking", "h-muted"));
+            case NONE -> List.of(message("done.password.none", "h-muted"));
+            case STORED ->
+                List.of(
+                        message("done.password.kept"),
+                        Buttons.of(
+                                "done-password-show",
+                                Icon.KEY,
+                                texts.get("done.password.show"),
+                                () -> model.reveal(cluster)));
+            case REVEALED ->
+                List.of(
+                        message("done.password.shown"),
+                        passwordField(state),
+                        Buttons.of(
+                                "done-password-delete",
+                                Icon.CHECK,
+                                texts.get("done.password.delete"),
+                                model::requestDelete));
+            case CONFIRMING_DELETE ->
+                List.of(
+                        passwordField(state),
+                        message("done.password.question"),
+                        new HBox(
+                                8,
+                                Buttons.of(
+                                        "done-password-no",
+                                        Icon.BACK,
+                                        texts.get("done.password.no"),
+                                        model::cancelDelete),
+                                Buttons.of(
+                                        "done-password-yes",
+                                        Icon.CHECK,
+                                        texts.get("done.password.yes"),
+                                        () -> model.delete(cluster),
+                                        Styles.DANGER)));
+            case DELETED -> List.of(new IconText(Icon.OK, "h-done", texts.get("done.password.deleted"), "h-small"));
+            case FAILED ->
+                List.of(new IconText(
+                        Icon.ERROR,
+                        "h-failed",
+                        state.problem()
+                                .map(problem -> ProblemText.of(problem, texts))
+                                .map(text -> text.found() + " " + text.fix())
+                                .orElse(""),
+                        "h-small"));
+        };
+    }
+
+    private Node passwordField(AdminPasswordViewModel.State state) {
+        return new CopyableTextField(
+                "done-admin-password",
+                texts.get("done.password.name"),
+                state.password().map(Secret::revealText).orElse(""),
+                texts);
+    }
+
+    private Node message(String key, String... styles) {
+        Node text = Labels.wrapping(texts.get(key), styles);
+        text.getStyleClass().add("h-small");
+        return text;
+    }
+}

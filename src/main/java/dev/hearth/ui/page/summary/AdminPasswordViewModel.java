@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.summary;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.ui.Workbench;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+
+/**
+ * Argo CD's initial {@code admin} password. It is stored on this workstation until the user has saved it elsewhere, and
+ * is revealed only on request and only while the page is visible. Used only on the FX thread.
+ */
+final class AdminPasswordViewModel {
+    /** How far the handover to the user has progressed. */
+    enum Phase {
+        /** Not checked yet. */
+        UNKNOWN,
+        /** No password is stored on this workstation. */
+        NONE,
+        STORED,
+        REVEALED,
+        /** The user requested deletion and must confirm it. */
+        CONFIRMING_DELETE,
+        DELETED,
+        FAILED
+    }
+
+    /**
+     * The current state.
+     *
+     * @param password present while it is revealed
+     * @param problem why it could not be read or deleted
+     */
+    record State(Phase phase, Optional<Secret> password, Optional<Problem> problem) {
+        static State of(Phase phase) {
+            return new State(phase, Optional.empty(), Optional.empty());
+        }
+    }
+
+    private final Workbench workbench;
+    private final Executor background;
+    private final Executor ui;
+    private final ObjectProperty<State> state = new SimpleObjectProperty<>(State.of(Phase.UNKNOWN));
+    private int generation;
+
+    AdminPasswordViewModel(Workbench workbench, Executor background, Executor ui) {
+        this.workbench = workbench;
+        this.background = background;
+        this.ui = ui;
+    }
+
+    ObservableValue<State> stateProperty() {
+        return state;
+    }
+
+    private Phase phase() {
+        return state.get().phase();
+    }
+
+    /** Resets the state after another run, which may have produced a different password. */
+    void reset() {
+        generation++;
+        state.set(State.of(Phase.UNKNOWN));
+    }
+
+    /** Checks whether a password is stored. */
+    void checkStored(String cluster) {
+        if (phase() == Phase.UNKNOWN || phase() == Phase.NONE || phase() == Phase.FAILED) {
+            runInBackground(() -> State.of(workbench.adminPassword(cluster).isPresent() ? Phase.STORED : Phase.NONE));
+        }
+    }
+
+    void reveal(String cluster) {
+        if (phase() == Phase.STORED) {
+            runInBackground(() -> workbench
+                    .adminPassword(cluster)
+                    .map(password -> new State(Phase.REVEALED, Optional.of(password), Optional.empty()))
+                    .orElseGet(() -> State.of(Phase.NONE)));
+        }
+    }
+
+    /** Asks for confirmation. Nothing is deleted before {@link #delete}. */
+    void requestDelete() {
+        if (phase() == Phase.REVEALED) {
+            state.set(new State(Phase.CONFIRMING_DELETE, state.get().password(), Optional.empty()));
+        }
+    }
+
+    void cancelDelete() {
+        if (phase() == Phase.CONFIRMING_DELETE) {
+            state.set(new State(Phase.REVEALED, state.get().password(), Optional.empty()));
+        }
+    }
+
+    void delete(String cluster) {
+        if (phase() == Phase.CONFIRMING_DELETE) {
+            runInBackground(() -> {
+                workbench.deleteAdminPassword(cluster);
+                return State.of(Phase.DELETED);
+            });
+        }
+    }
+
+    /** Hides the password when the page is left. */
+    void hide() {
+        generation++;
+        if (phase() == Phase.REVEALED || phase() == Phase.CONFIRMING_DELETE) {
+            state.set(State.of(Phase.UNKNOWN));
+        }
+    }
+
+    @FunctionalInterface
+    private interface BlockingTask {
+        State get() throws ProblemException;
+    }
+
+    private void runInBackground(BlockingTask task) {
+        int startedGeneration = ++generation;
+        background.execute(() -> {
+            State result;
+            try {
+                result = task.get();
+            } catch (ProblemException e) {
+                result = new State(Phase.FAILED, Optional.empty(), Optional.of(e.problem()));
+            }
+            State next = result;
+            ui.execute(() -> {
+                if (startedGeneration == generation) {
+                    state.set(next);
+                }
+            });
+        });
+    }
+}

@@ -1,0 +1,109 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.summary;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.ui.members.ClusterMember;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What a run verified, read from the evidence of its final steps.
+ *
+ * @param ready whether the run succeeded; if not, the other components hold partial results
+ * @param server the URL of the API server at the VIP
+ * @param verifications the items that the plan verifies, in plan order
+ */
+record BuildSummary(
+        boolean ready,
+        ClusterSpec spec,
+        String server,
+        List<Verification> verifications,
+        WebUiLinks webUis,
+        List<ClusterMember> members,
+        Duration duration) {
+    private static final Pattern CONDITION = Pattern.compile("(\\w+)=(\\w+)");
+
+    BuildSummary {
+        verifications = List.copyOf(verifications);
+        members = List.copyOf(members);
+    }
+
+    /** A step's evidence and the time at which it was recorded. */
+    record Observation(String evidence, Instant at) {}
+
+    /**
+     * The result for one item.
+     *
+     * @param observation empty if this run did not verify the item
+     */
+    record Verification(VerificationItem item, Optional<Observation> observation) {}
+
+    static BuildSummary of(ClusterSpec spec, RunState run) {
+        List<ClusterMember> members = new ArrayList<>();
+        for (NodeSpec node : spec.nodes()) {
+            Map<String, String> conditions = Stream.of("ready", "join-server", "join-agent")
+                    .map(step -> findObservation(run, StepId.of(node.name() + "/" + step)))
+                    .flatMap(Optional::stream)
+                    .map(result -> parseConditions(result.evidence()))
+                    .findFirst()
+                    .orElse(Map.of());
+            members.add(ClusterMember.of(node, conditions));
+        }
+        return new BuildSummary(
+                run.outcome().equals(Optional.of(RunEvent.Outcome.READY)),
+                spec,
+                "https://" + spec.addresses().vip() + ":6443",
+                Arrays.stream(VerificationItem.values())
+                        .filter(item -> run.step(item.step()).isPresent())
+                        .map(item -> new Verification(item, findObservation(run, item.step())))
+                        .toList(),
+                WebUiLinks.of(spec, run),
+                members,
+                run.elapsedAt(run.endedAt().or(run::startedAt).orElse(Instant.EPOCH)));
+    }
+
+    private static Optional<Observation> findObservation(RunState run, StepId id) {
+        return run.step(id)
+                .filter(step -> step.status().isReady())
+                .flatMap(step -> step.endedAt().map(at -> new Observation(step.evidence(), at)));
+    }
+
+    /** Parses evidence such as {@code Ready=True EtcdIsVoter=True} into a map by condition name. */
+    private static Map<String, String> parseConditions(String evidence) {
+        Map<String, String> conditions = new HashMap<>();
+        for (Matcher matcher = CONDITION.matcher(evidence); matcher.find(); ) {
+            conditions.put(matcher.group(1), matcher.group(2));
+        }
+        return conditions;
+    }
+
+    Optional<Observation> observationOf(VerificationItem item) {
+        return verifications.stream()
+                .filter(each -> each.item() == item)
+                .findFirst()
+                .flatMap(Verification::observation);
+    }
+
+    Quorum quorum() {
+        return spec.quorum();
+    }
+
+    /** Returns the name of the kubeconfig context. */
+    String context() {
+        return spec.name();
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.summary;
+
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Card;
+import dev.hearth.ui.control.IconText;
+import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.wizard.AsyncStatusRows;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Lists the reachable web UIs and what a browser needs for them: DNS records and trust in the private CA. */
+final class WebUiCard extends CachingVBox {
+    WebUiCard(BuildSummary summary, PlatformSpec platform, SummaryViewModel model, DesktopIntegration desktop) {
+        Texts texts = model.texts();
+        Card card = new Card(Icon.LINK, texts.get("done.pages"));
+        card.setSpacing(9);
+        for (WebUiLinks.Link link : summary.webUis().links()) {
+            String title = texts.get("done.link." + link.key(), Map.of("name", link.name()));
+            card.getChildren()
+                    .add(new CopyableLine("done-link-" + link.id(), link.url(), texts)
+                            .withOpenButton(
+                                    title,
+                                    texts.get("done.open", Map.of("name", title)),
+                                    () -> desktop.browse(link.url())));
+        }
+        Ipv4 address = summary.spec().addresses().traefik();
+        IconText dnsHint = new IconText(
+                Icon.INFO,
+                "h-accent",
+                WebUiLinks.dnsInstructions(platform, address, System.getProperty("os.name"), texts),
+                "h-small");
+        dnsHint.setId("done-names");
+        card.getChildren()
+                .addAll(dnsHint, new CopyableLine("done-hosts", summary.webUis().hostsFileLine(address), texts));
+        if (summary.webUis().privateCa()) {
+            card.getChildren()
+                    .addAll(
+                            new IconText(Icon.CERTIFICATE, "h-accent", texts.get("done.authority"), "h-small"),
+                            Buttons.withHelp(
+                                    Buttons.of(
+                                            "done-authority-save",
+                                            Icon.SAVE,
+                                            texts.get("done.authority.save"),
+                                            () -> desktop.chooseSaveFile(
+                                                            texts.get("done.authority.title"),
+                                                            summary.spec().name() + "-ca.crt")
+                                                    .ifPresent(model::saveCaCertificate)),
+                                    texts.get("help.done-authority-save")),
+                            new AsyncStatusRows("done-authority-saved", texts.get("done.authority.saving"), texts)
+                                    .bindTo(
+                                            model.caExportProperty(),
+                                            file -> Optional.of(texts.get(
+                                                    "done.authority.saved", Map.of("file", file.toString())))));
+        }
+        getChildren().add(card);
+    }
+}

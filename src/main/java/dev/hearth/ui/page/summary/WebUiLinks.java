@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.summary;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.platform.ExternalServiceSpec;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.i18n.Texts;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The web UIs that responded during the run.
+ *
+ * @param privateCa whether the certificate comes from a private CA, which browsers must be configured to trust
+ */
+record WebUiLinks(List<Link> links, boolean privateCa) {
+    WebUiLinks {
+        links = List.copyOf(links);
+    }
+
+    /**
+     * A link to a web UI.
+     *
+     * @param key identifies its title, {@code done.link.<key>}, which may include {@code name}
+     */
+    record Link(String key, String name, String url) {
+        /** Returns the ID used for controls. */
+        String id() {
+            return name.isEmpty() ? key : key + "-" + name;
+        }
+    }
+
+    static WebUiLinks of(ClusterSpec spec, RunState run) {
+        List<Link> links = new ArrayList<>();
+        verifiedUrl(run, "cluster/argo-cd-page").ifPresent(url -> links.add(new Link("argo-cd", "", url)));
+        verifiedUrl(run, "cluster/https").ifPresent(url -> links.add(new Link("traefik", "", url + "dashboard/")));
+        PlatformSpec platform = spec.platform();
+        if (platform != null && verifiedUrl(run, "cluster/routes").isPresent()) {
+            for (ExternalServiceSpec service : platform.services()) {
+                links.add(new Link("service", service.name(), "https://" + platform.host(service.name()) + "/"));
+            }
+        }
+        return new WebUiLinks(links, verifiedUrl(run, "cluster/private-ca").isPresent());
+    }
+
+    /** Returns the host names as a hosts file line, for users without DNS records for them. */
+    String hostsFileLine(Ipv4 address) {
+        return address + " "
+                + links.stream()
+                        .map(link -> URI.create(link.url()).getHost())
+                        .distinct()
+                        .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Explains which IP address the host names must resolve to.
+     *
+     * @param os the value of the os.name property
+     */
+    static String dnsInstructions(PlatformSpec platform, Ipv4 address, String os, Texts texts) {
+        return texts.get(
+                platform.usesHomeDomain() ? "done.names.home" : "done.names",
+                Map.of(
+                        "wildcard",
+                        platform.wildcard(),
+                        "domain",
+                        platform.domain(),
+                        "address",
+                        address.toString(),
+                        "file",
+                        os.startsWith("Windows") ? "C:\\Windows\\System32\\drivers\\etc\\hosts" : "/etc/hosts"));
+    }
+
+    /** Returns the URL that a step polls, if the step succeeded. */
+    private static Optional<String> verifiedUrl(RunState run, String id) {
+        StepId step = StepId.of(id);
+        return run.step(step)
+                .filter(state -> state.status().isReady())
+                .flatMap(state -> run.plan().ordinal(step))
+                .map(ordinal -> run.plan().info(ordinal).retryPolicy().pollTarget());
+    }
+}

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.subnetmap;
+
+import dev.hearth.domain.network.AddressMap;
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.ui.fx.Fonts;
+import dev.hearth.ui.fx.TextMetrics;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import javafx.geometry.VPos;
+import javafx.scene.canvas.GraphicsContext;
+import javafx.scene.text.Font;
+import javafx.scene.text.TextAlignment;
+
+/**
+ * Paints the vector parts of the map: numbered cells, row labels, and the labels of ranges that are large enough for
+ * one.
+ */
+final class MapPainter {
+    private static final double LABEL_FONT_SIZE = 11;
+    private static final double NUMBER_FONT_SIZE = 15;
+    private static final double LABEL_HEIGHT = 17;
+    private static final Set<AddressOwner.Kind> HOLLOW =
+            EnumSet.of(AddressOwner.Kind.NETWORK, AddressOwner.Kind.BROADCAST);
+
+    private final AddressMap map;
+    private final List<AddressMap.Segment> runs;
+    private final MapGeometry geometry;
+    private final MapPalette palette;
+    private final GraphicsContext graphics;
+
+    /**
+     * Creates a painter.
+     *
+     * @param graphics the context of a cleared canvas
+     */
+    MapPainter(
+            AddressMap map,
+            List<AddressMap.Segment> runs,
+            MapGeometry geometry,
+            MapPalette palette,
+            GraphicsContext graphics) {
+        this.map = map;
+        this.runs = runs;
+        this.geometry = geometry;
+        this.palette = palette;
+        this.graphics = graphics;
+    }
+
+    /**
+     * Paints the cells and labels.
+     *
+     * @param name returns the display name of an owner
+     */
+    void paint(Function<AddressOwner, String> name) {
+        graphics.setTextBaseline(VPos.CENTER);
+        if (geometry.viewport().grid().isNumbered()) {
+            paintCells();
+        } else {
+            paintRangeLabels(name);
+        }
+        paintRowLabels();
+    }
+
+    /** Paints a dot in each responding cell, below its number or centred if it has none. */
+    void paintResponding(List<Integer> cells) {
+        for (int index : cells) {
+            if (geometry.viewport().contains(index)) {
+                boolean free = map.owner(index).isEmpty();
+                boolean numbered = geometry.viewport().grid().isNumbered() && !free;
+                double size = Math.clamp(Math.round(geometry.cellSize() / (numbered ? 6 : 3)), 3, 7);
+                double x = geometry.x(index) + (geometry.cellSize() - size) / 2;
+                double y = numbered
+                        ? geometry.y(index) + geometry.cellSize() - size - 1
+                        : geometry.y(index) + (geometry.cellSize() - size) / 2;
+                graphics.setFill(palette.colour(
+                        free
+                                ? MapColourRole.ANSWERS
+                                : map.owner(index)
+                                        .map(owner -> MapColourRole.of(owner.kind()))
+                                        .orElse(MapColourRole.FREE)
+                                        .foreground()));
+                graphics.fillOval(x, y, size, size);
+            }
+        }
+    }
+
+    private void paintCells() {
+        graphics.setFont(Font.font(Fonts.MONO, Math.min(NUMBER_FONT_SIZE, geometry.pitch() * 0.45)));
+        graphics.setTextAlign(TextAlignment.CENTER);
+        for (AddressMap.Segment run : runs) {
+            int to =
+                    Math.min(run.start() + run.length() - 1, geometry.viewport().last());
+            for (int index = Math.max(run.start(), geometry.viewport().first()); index <= to; index++) {
+                paintCell(run, index);
+            }
+        }
+    }
+
+    private void paintCell(AddressMap.Segment run, int index) {
+        MapColourRole colour = run.conflict() ? MapColourRole.CONFLICT : MapPalette.roleOf(run);
+        double side = geometry.cellSize();
+        double arc = geometry.gap() > 1 ? 6 : 2;
+        boolean hollow =
+                run.owner().filter(owner -> HOLLOW.contains(owner.kind())).isPresent();
+        if (hollow) {
+            paintOutline(index, 1, MapColourRole.NETWORK, arc);
+        } else {
+            graphics.setFill(palette.colour(colour));
+            graphics.fillRoundRect(geometry.x(index), geometry.y(index), side, side, arc, arc);
+        }
+        if (run.conflict()) {
+            paintConflictCorner(index);
+        }
+        if (colour != MapColourRole.FREE) {
+            graphics.setFill(palette.colour(hollow ? MapColourRole.ON_FREE : colour.foreground()));
+            graphics.fillText(
+                    String.valueOf(map.address(index).bits() & 255),
+                    geometry.x(index) + side / 2,
+                    geometry.y(index) + side / 2);
+        }
+    }
+
+    private void paintOutline(int index, double width, MapColourRole role, double arc) {
+        graphics.setStroke(palette.colour(role));
+        graphics.setLineWidth(width);
+        graphics.strokeRoundRect(
+                geometry.x(index) + width / 2,
+                geometry.y(index) + width / 2,
+                geometry.cellSize() - width,
+                geometry.cellSize() - width,
+                arc,
+                arc);
+    }
+
+    /** Marks a conflict with a contrasting corner, for users who cannot see red. */
+    private void paintConflictCorner(int index) {
+        double size = Math.floor(geometry.cellSize() / 3);
+        double right = geometry.x(index) + geometry.cellSize() - 1;
+        double top = geometry.y(index) + 1;
+        graphics.setFill(palette.colour(MapColourRole.CONFLICT.foreground()));
+        graphics.fillPolygon(new double[] {right - size, right, right}, new double[] {top, top, top + size}, 3);
+    }
+
+    private void paintRowLabels() {
+        int rowStep = 1;
+        while (rowStep * geometry.pitch() < LABEL_HEIGHT) {
+            rowStep *= 2;
+        }
+        graphics.setFont(Font.font(Fonts.MONO, LABEL_FONT_SIZE));
+        graphics.setTextAlign(TextAlignment.RIGHT);
+        graphics.setFill(palette.colour(MapColourRole.ON_FREE));
+        for (int row = 0; row < geometry.viewport().grid().rows(); row += rowStep) {
+            int first = geometry.viewport().first()
+                    + row * geometry.viewport().grid().columns();
+            double middle = Math.max(geometry.y(first) + geometry.cellSize() / 2, LABEL_FONT_SIZE / 2);
+            graphics.fillText(rowLabel(map.address(first)), geometry.left() - 8, middle);
+        }
+    }
+
+    /** Returns the trailing octets that distinguish the rows. */
+    private String rowLabel(Ipv4 address) {
+        String[] octets = address.toString().split("\\.", -1);
+        return geometry.viewport().isLargeSubnet() ? "." + octets[2] + "." + octets[3] : "." + octets[3];
+    }
+
+    private void paintRangeLabels(Function<AddressOwner, String> name) {
+        graphics.setFont(Font.font(Fonts.TEXT, LABEL_FONT_SIZE + 1));
+        graphics.setTextAlign(TextAlignment.CENTER);
+        for (AddressMap.Segment run : runs) {
+            run.owner()
+                    .filter(owner -> fullRowCount(run) * geometry.pitch() >= LABEL_HEIGHT)
+                    .ifPresent(owner -> paintRangeLabel(run, name.apply(owner)));
+        }
+    }
+
+    /** Paints the label centred in the rows that the range fills completely. */
+    private void paintRangeLabel(AddressMap.Segment run, String name) {
+        double width = TextMetrics.maxWidth(List.of(name), Fonts.TEXT, LABEL_FONT_SIZE + 1) + 12;
+        if (width <= geometry.width()) {
+            double middle = geometry.top() + (firstFullRow(run) + fullRowCount(run) / 2.0) * geometry.pitch();
+            graphics.setFill(palette.colour(MapPalette.roleOf(run)));
+            graphics.fillRoundRect(geometry.left() + (geometry.width() - width) / 2, middle - 9, width, 18, 4, 4);
+            graphics.setFill(palette.colour(MapPalette.roleOf(run).foreground()));
+            graphics.fillText(name, geometry.left() + geometry.width() / 2, middle);
+        }
+    }
+
+    private int firstFullRow(AddressMap.Segment run) {
+        int columns = geometry.viewport().grid().columns();
+        return Math.max(run.start() - geometry.viewport().first() + columns - 1, 0) / columns;
+    }
+
+    private int fullRowCount(AddressMap.Segment run) {
+        int end = Math.min(
+                run.start() + run.length() - geometry.viewport().first(),
+                geometry.viewport().grid().cells());
+        return end / geometry.viewport().grid().columns() - firstFullRow(run);
+    }
+}

@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.port.UserPreferences;
+import dev.hearth.ui.Workbench;
+import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.fx.IncrementalWork;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.preferences.PreferencesDialog;
+import dev.hearth.ui.preferences.PreferencesViewModel;
+import dev.hearth.ui.wizard.PageId;
+import dev.hearth.ui.wizard.WindowActions;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javafx.scene.Scene;
+import javafx.scene.layout.StackPane;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+
+/**
+ * The content and theme of the main window. It shows the real session, or a Practice session in its place. Use only on
+ * the FX thread.
+ */
+public final class MainWindow implements WindowActions {
+    private final WorkbenchFactory workbenches;
+    private final UiEnvironment environment;
+    private final StackPane content = new StackPane();
+    private final DialogOverlay root = new DialogOverlay(content);
+    private final Scene scene;
+    private final WizardSession realSession;
+    private final UnsavedChangesGuard unsavedChangesGuard;
+    private final PreferencesViewModel preferences;
+    private Theme systemTheme;
+    private Theme theme;
+    private WizardSession session;
+    /** Whether a Practice homelab is being created in the background. */
+    private boolean creatingHomelab;
+
+    private final IncrementalWork practiceStartup = new IncrementalWork();
+
+    /**
+     * Opens the real session.
+     *
+     * @param systemTheme the operating system's theme, which applies unless the user has chosen one
+     */
+    public MainWindow(
+            WorkbenchFactory workbenches, UiEnvironment environment, Theme systemTheme, double width, double height) {
+        this.workbenches = workbenches;
+        this.environment = environment;
+        this.systemTheme = systemTheme;
+        this.scene = new Scene(root, width, height);
+        CaretBlinkTimeout.install(scene, environment.scheduler(), environment.ui());
+        preferences = new PreferencesViewModel(workbenches.preferences(), environment.ui(), environment.background());
+        theme = effectiveTheme();
+        theme.applyTo(scene);
+        realSession = new WizardSession(workbenches.real(), environment, this);
+        unsavedChangesGuard = new UnsavedChangesGuard(realSession, environment, root);
+        session = realSession;
+        show(realSession);
+        preferences.currentProperty().subscribe(this::applyPreferences);
+        if (preferences.problem().isPresent()) {
+            showPreferences();
+        }
+    }
+
+    private Theme effectiveTheme() {
+        return switch (preferences.current().theme()) {
+            case SYSTEM -> systemTheme;
+            case LIGHT -> Theme.LIGHT;
+            case DARK -> Theme.DARK;
+        };
+    }
+
+    private void applyPreferences(UserPreferences selected) {
+        scene.getPreferences()
+                .setReducedMotion(
+                        switch (selected.animations()) {
+                            case SYSTEM -> null;
+                            case REDUCED -> true;
+                            case FULL -> false;
+                        });
+        applyTheme();
+    }
+
+    private void applyTheme() {
+        theme = effectiveTheme();
+        theme.applyTo(scene);
+        session.view().show(theme);
+    }
+
+    /** Called when the operating system's theme changes. The user's choice still takes precedence. */
+    void setSystemTheme(Theme newTheme) {
+        systemTheme = newTheme;
+        applyTheme();
+    }
+
+    public Scene scene() {
+        return scene;
+    }
+
+    /** Returns the session that is shown. */
+    public WizardSession session() {
+        return session;
+    }
+
+    /** Discards any earlier Practice homelab and suspends the real session. */
+    @Override
+    public void startPractice() {
+        startPractice(() -> {});
+    }
+
+    /**
+     * Starts Practice mode.
+     *
+     * @param callback called once the homelab is open
+     */
+    void startPractice(Runnable callback) {
+        if (creatingHomelab || practiceStartup.isRunning()) {
+            return;
+        }
+        creatingHomelab = true;
+        // Create the homelab's files in the background, so that the current session stays responsive.
+        environment.background().execute(() -> {
+            Optional<Workbench> created = Optional.empty();
+            try {
+                created = Optional.of(workbenches.practice());
+            } finally {
+                Optional<Workbench> homelab = created;
+                environment.ui().execute(() -> {
+                    creatingHomelab = false;
+                    homelab.ifPresent(workbench -> enterPractice(workbench, callback));
+                });
+            }
+        });
+    }
+
+    private void enterPractice(Workbench homelab, Runnable callback) {
+        WizardSession practice = new WizardSession(homelab, environment, this);
+        // Avoid building pages that will not be shown.
+        practice.view().showIncrementally();
+        practiceStartup.enqueue(() -> practice.openNew(homelab.initialDraft()));
+        practiceStartup.enqueue(() -> leaveSession(() -> {
+            setSession(practice);
+            practice.view().applyCss();
+            practice.view().showIncrementally();
+            callback.run();
+        }));
+    }
+
+    @Override
+    public void leavePractice() {
+        leaveSession(() -> {
+            show(realSession);
+            realSession.resume();
+        });
+    }
+
+    /** Leaves the current session. A running Practice run is cancelled, since there is nothing to lose. */
+    private void leaveSession(Runnable callback) {
+        WizardSession leaving = session;
+        if (leaving == realSession) {
+            realSession.suspend();
+            callback.run();
+        } else {
+            leaving.cancelRun(() -> {
+                // Leave only once if the user pressed twice.
+                if (session == leaving) {
+                    callback.run();
+                    // Join in the background, so that failures are reported.
+                    environment.background().execute(leaving.close()::join);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void selectTheme(Theme selected) {
+        preferences.update(current -> current.withTheme(
+                selected == Theme.LIGHT ? UserPreferences.ThemeChoice.LIGHT : UserPreferences.ThemeChoice.DARK));
+    }
+
+    @Override
+    public void showPreferences() {
+        root.show(PreferencesDialog.of(preferences, environment.texts(), environment.desktop(), root::hide));
+    }
+
+    /**
+     * Handles another launch of Hearth: brings the window to the front, and opens the plan file if nothing else is
+     * open.
+     *
+     * @return false if that launch needs its own window
+     */
+    public boolean handleSecondLaunch(Optional<Path> plan) {
+        if (plan.isPresent()
+                && (session != realSession
+                        || realSession.wizard().currentProperty().get() != PageId.WELCOME)) {
+            return false;
+        }
+        if (scene.getWindow() instanceof Stage stage) {
+            stage.setIconified(false);
+            stage.toFront();
+            stage.requestFocus();
+        }
+        plan.ifPresent(realSession::open);
+        return true;
+    }
+
+    /** Shows one dialog at a time. A fault that occurs while the dialog is open is still written to a report. */
+    @Override
+    public void showProblem(Problem problem) {
+        if (scene.lookup("#problem-dialog") == null) {
+            root.show(ProblemDialog.of(problem, environment.texts(), environment.desktop(), root::hide));
+        }
+    }
+
+    /**
+     * Returns whether the window may close immediately. The user is asked first during a run or if changes cannot be
+     * saved, and {@code close} is called if they agree.
+     */
+    public boolean mayClose(Window owner, Runnable close) {
+        Runnable closeIfSaved = () -> {
+            if (unsavedChangesGuard.mayClose(close)) {
+                close.run();
+            }
+        };
+        return session.mayClose(owner, closeIfSaved) && unsavedChangesGuard.mayClose(close);
+    }
+
+    /** Saves and closes the open sessions in the background. The future completes when that is done. */
+    public CompletableFuture<Void> close() {
+        CompletableFuture<Void> realClosed = this.realSession.close();
+        return session == this.realSession ? realClosed : CompletableFuture.allOf(realClosed, session.close());
+    }
+
+    private void show(WizardSession newSession) {
+        setSession(newSession);
+        newSession.view().focusFirst();
+    }
+
+    private void setSession(WizardSession newSession) {
+        session = newSession;
+        newSession.view().show(theme);
+        content.getChildren().setAll(newSession.view());
+    }
+}

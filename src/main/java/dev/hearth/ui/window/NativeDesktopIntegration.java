@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import dev.hearth.port.DesktopSession;
+import dev.hearth.port.DesktopSession.SleepInhibition;
+import dev.hearth.ui.fx.UiThread;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.Optional;
+import javafx.application.HostServices;
+import javafx.stage.DirectoryChooser;
+import javafx.stage.FileChooser;
+import javafx.stage.Stage;
+
+/** The integration with the desktop environment that the window runs in. */
+record NativeDesktopIntegration(HostServices services, Stage owner, DesktopSession session)
+        implements DesktopIntegration {
+    @Override
+    public void browse(String url) {
+        services.showDocument(url);
+    }
+
+    @Override
+    public void openFolder(Path folder) {
+        services.showDocument(folder.toUri().toString());
+    }
+
+    @Override
+    public Optional<SleepInhibition> inhibitSleep(String reason) {
+        return session.inhibitSleep(reason);
+    }
+
+    @Override
+    public void notifyUser(String title, String text) {
+        if (!owner.isFocused() && !session.showNotification(title, text)) {
+            UiThread.runLater(owner::toFront);
+        }
+    }
+
+    @Override
+    public Optional<Path> chooseFile(String title) {
+        return Optional.ofNullable(fileChooser(title).showOpenDialog(owner)).map(File::toPath);
+    }
+
+    @Override
+    public Optional<Path> choosePlanFile(String title, String filterName) {
+        FileChooser chooser = fileChooser(title);
+        chooser.getExtensionFilters().add(new FileChooser.ExtensionFilter(filterName, "*.yaml", "*.yml"));
+        return Optional.ofNullable(chooser.showOpenDialog(owner)).map(File::toPath);
+    }
+
+    @Override
+    public Optional<Path> chooseKeyFile(String title) {
+        FileChooser chooser = fileChooser(title);
+        Optional.of(new File(System.getProperty("user.home"), ".ssh"))
+                .filter(File::isDirectory)
+                .ifPresent(chooser::setInitialDirectory);
+        return Optional.ofNullable(chooser.showOpenDialog(owner)).map(File::toPath);
+    }
+
+    @Override
+    public Optional<Path> chooseFolder(String title) {
+        DirectoryChooser chooser = new DirectoryChooser();
+        chooser.setTitle(title);
+        return Optional.ofNullable(chooser.showDialog(owner)).map(File::toPath);
+    }
+
+    @Override
+    public Optional<Path> chooseSaveFile(String title, String name) {
+        FileChooser chooser = fileChooser(title);
+        chooser.setInitialFileName(name);
+        return Optional.ofNullable(chooser.showSaveDialog(owner)).map(File::toPath);
+    }
+
+    private static FileChooser fileChooser(String title) {
+        FileChooser chooser = new FileChooser();
+        chooser.setTitle(title);
+        return chooser;
+    }
+}

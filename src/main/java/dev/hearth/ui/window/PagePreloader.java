@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import dev.hearth.ui.draft.Autosave;
+import dev.hearth.ui.wizard.WizardView;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+
+/**
+ * Builds the next pages while the user works on the current one. Nothing is preloaded in a window that is not being
+ * used. Use only on the FX thread.
+ */
+final class PagePreloader {
+    private static final Duration START_DELAY = Duration.ofMillis(1200);
+    /** Gives the window time to respond to input. */
+    private static final Duration PAUSE_BETWEEN_CHUNKS = Duration.ofMillis(30);
+
+    private final WizardView view;
+    private final Autosave.DelayScheduler scheduler;
+    private final Executor ui;
+    private boolean active;
+
+    private PagePreloader(WizardView view, Autosave.DelayScheduler scheduler, Executor ui) {
+        this.view = view;
+        this.scheduler = scheduler;
+        this.ui = ui;
+    }
+
+    static void install(WizardView view, Autosave.DelayScheduler scheduler, Executor ui) {
+        PagePreloader preloader = new PagePreloader(view, scheduler, ui);
+        // MOUSE_ENTERED is not used, because it also fires when the window opens below a stationary pointer.
+        view.addEventFilter(MouseEvent.MOUSE_MOVED, event -> preloader.onUserActivity());
+        view.addEventFilter(KeyEvent.KEY_PRESSED, event -> preloader.onUserActivity());
+    }
+
+    private void onUserActivity() {
+        if (!active) {
+            active = true;
+            scheduleChunk(START_DELAY);
+        }
+    }
+
+    private void scheduleChunk(Duration pause) {
+        scheduler.schedule(pause, () -> ui.execute(this::preloadChunk));
+    }
+
+    private void preloadChunk() {
+        active = view.preloadNextChunk().isPresent();
+        if (active) {
+            scheduleChunk(PAUSE_BETWEEN_CHUNKS);
+        }
+    }
+}

@@ -1,0 +1,449 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.Workbench;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.clusterimport.ClusterImport;
+import dev.hearth.ui.clusterimport.ClusterImportDialog;
+import dev.hearth.ui.clusterimport.ImportView;
+import dev.hearth.ui.control.ModalDialog;
+import dev.hearth.ui.draft.Autosave;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.draft.KeychainSync;
+import dev.hearth.ui.draft.SaveStatus;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+import dev.hearth.ui.page.certificates.CertificatesPage;
+import dev.hearth.ui.page.certificates.CertificatesViewModel;
+import dev.hearth.ui.page.cluster.ClusterPage;
+import dev.hearth.ui.page.cluster.ClusterViewModel;
+import dev.hearth.ui.page.cluster.MaintenanceViewModel;
+import dev.hearth.ui.page.cluster.ReplicaSuggestionsViewModel;
+import dev.hearth.ui.page.git.GitPage;
+import dev.hearth.ui.page.git.GitViewModel;
+import dev.hearth.ui.page.network.NetworkPage;
+import dev.hearth.ui.page.network.NetworkViewModel;
+import dev.hearth.ui.page.nodes.NodesPage;
+import dev.hearth.ui.page.nodes.addnode.AddNodeDialog;
+import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel;
+import dev.hearth.ui.page.nodes.clusterimport.ExistingClusterImportView;
+import dev.hearth.ui.page.nodes.clusterimport.ExistingClusterImportViewModel;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.page.recovery.RecoveryKitImportView;
+import dev.hearth.ui.page.recovery.RecoveryKitImportViewModel;
+import dev.hearth.ui.page.recovery.RecoveryPage;
+import dev.hearth.ui.page.recovery.RecoveryViewModel;
+import dev.hearth.ui.page.review.ExportViewModel;
+import dev.hearth.ui.page.review.ReviewPage;
+import dev.hearth.ui.page.review.ReviewViewModel;
+import dev.hearth.ui.page.run.FailureDiagnosisViewModel;
+import dev.hearth.ui.page.run.LockTakeover;
+import dev.hearth.ui.page.run.RunPage;
+import dev.hearth.ui.page.run.RunReportViewModel;
+import dev.hearth.ui.page.run.RunViewModel;
+import dev.hearth.ui.page.run.SleepInhibitor;
+import dev.hearth.ui.page.summary.SummaryPage;
+import dev.hearth.ui.page.summary.SummaryViewModel;
+import dev.hearth.ui.page.welcome.WelcomePage;
+import dev.hearth.ui.page.welcome.WelcomeViewModel;
+import dev.hearth.ui.page.welcome.WelcomeViewModel.BuildStage;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import dev.hearth.ui.wizard.LazyPage;
+import dev.hearth.ui.wizard.PageContext;
+import dev.hearth.ui.wizard.PageId;
+import dev.hearth.ui.wizard.WindowActions;
+import dev.hearth.ui.wizard.WizardPage;
+import dev.hearth.ui.wizard.WizardView;
+import dev.hearth.ui.wizard.WizardViewModel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import javafx.stage.Window;
+import org.jspecify.annotations.Nullable;
+
+/** One workbench in the window, with its draft, its pages and autosave. */
+public final class WizardSession {
+    private final Workbench workbench;
+    private final DraftModel draft;
+    private final WelcomeViewModel welcome;
+    private final NodesViewModel nodes;
+    private final CertificatesViewModel certificates;
+    private final GitViewModel git;
+    private final RecoveryViewModel recovery;
+    private final ReviewViewModel review;
+    private final RunViewModel run;
+    private @Nullable RunPage runPage;
+    private final WizardViewModel wizard;
+    private final WizardView view;
+    private final Autosave autosave;
+    private final KeychainSync keychainSync;
+    private final Executor background;
+    private Runnable addNodeCleanup = () -> {};
+
+    public WizardSession(Workbench workbench, UiEnvironment environment, WindowActions window) {
+        this.workbench = workbench;
+        this.background = environment.background();
+        Texts texts = environment.texts();
+        draft = new DraftModel(workbench::check, ClusterDraft.empty());
+        PageContext context = new PageContext(
+                workbench, draft, texts, environment.ui(), environment.background(), environment.clock());
+        welcome = new WelcomeViewModel(context, environment.desktop(), window::startPractice);
+        nodes = new NodesViewModel(context);
+        certificates = new CertificatesViewModel(context);
+        git = new GitViewModel(context);
+        recovery = new RecoveryViewModel(context);
+        run = new RunViewModel(workbench, draft, texts, workbench.clock(), environment.relay());
+        // Simulated runs are too short to need a sleep inhibitor.
+        if (!workbench.isPractice()) {
+            SleepInhibitor.attachTo(run, environment.desktop(), environment.background());
+        }
+        ClusterViewModel cluster = new ClusterViewModel(context, environment.scheduler(), new Random()::nextDouble);
+        MaintenanceViewModel maintenance = new MaintenanceViewModel(context, cluster);
+        ReplicaSuggestionsViewModel replicas = new ReplicaSuggestionsViewModel(context, cluster);
+        NetworkViewModel network = new NetworkViewModel(context);
+        review = new ReviewViewModel(context);
+        SummaryViewModel summary =
+                new SummaryViewModel(workbench, draft, texts, environment.background(), environment.ui());
+        List<WizardPage> pages = List.of(
+                new WelcomePage(
+                        welcome,
+                        workbench.isPractice(),
+                        texts,
+                        environment.clock(),
+                        importMethod -> createImportDialog(context, welcome, environment.desktop(), importMethod)),
+                new LazyPage(network, () -> new NetworkPage(network, texts, environment.clock())),
+                new LazyPage(
+                        nodes, () -> new NodesPage(nodes, draft, texts, environment.clock(), environment.desktop())),
+                new LazyPage(
+                        certificates,
+                        () -> new CertificatesPage(certificates, texts, environment.clock(), environment.desktop())),
+                new LazyPage(git, () -> new GitPage(git, texts, environment.clock(), environment.desktop())),
+                new LazyPage(recovery, () -> new RecoveryPage(recovery, texts, environment.desktop())),
+                new LazyPage(
+                        review,
+                        () -> new ReviewPage(
+                                review,
+                                new ExportViewModel(context),
+                                texts,
+                                environment.clock(),
+                                environment.desktop())),
+                new LazyPage(
+                        run,
+                        () -> runPage = new RunPage(
+                                run,
+                                new LockTakeover(run, workbench, environment.ui(), environment.background()),
+                                new ChangedHostKeyAction(context),
+                                new FailureDiagnosisViewModel(
+                                        run, draft, workbench, environment.ui(), environment.background()),
+                                new RunReportViewModel(
+                                        run, environment.desktop(), environment.ui(), environment.background()))),
+                new LazyPage(summary, () -> new SummaryPage(summary, environment.desktop())),
+                new LazyPage(
+                        cluster,
+                        () -> new ClusterPage(
+                                maintenance,
+                                replicas,
+                                new ChangedHostKeyAction(context),
+                                () -> createAddNodeDialog(context, maintenance, environment.desktop()),
+                                environment.desktop(),
+                                this::goToField)));
+        wizard = new WizardViewModel(
+                draft, pages.stream().map(WizardPage::pageModel).toList());
+        nodes.onReady(wizard::advance);
+        git.onReady(wizard::advance);
+        nodes.onNavigateToProblem(wizard::navigateTo);
+        maintenance.onStart(this::startRun);
+        run.setOperationHandlers(
+                (prepared, succeeded) -> {
+                    maintenance.onRunEnded();
+                    summary.onRunEnded(prepared, succeeded);
+                },
+                this::returnTo);
+        review.stateProperty().map(ReviewViewModel.State::prepared).subscribe(plan -> plan.ifPresent(run::preload));
+        replicas.onPlanChanged(() -> wizard.navigateTo(PageId.REVIEW));
+        review.onNavigateToProblem(wizard::navigateTo);
+        review.setPreflightBlocker(nodes.preflight()::findBlocker);
+        review.setInputBlocker(recovery::findPassphraseMismatch);
+        welcome.onOpen(this::open);
+        SimpleObjectProperty<SaveStatus> saved = new SimpleObjectProperty<>();
+        autosave = new Autosave(
+                workbench.clusters(),
+                draft,
+                environment.ui(),
+                environment.scheduler(),
+                problem -> saved.set(new SaveStatus(problem)));
+        keychainSync = new KeychainSync(
+                workbench.keychain(), workbench.secrets(), draft, autosave, environment.ui(), environment.background());
+        // Return the run's memory to the operating system. A collector without background threads does that only on
+        // request.
+        draft.lastRunProperty()
+                .addListener((observable, oldValue, newValue) ->
+                        environment.background().execute(System::gc));
+        // Save on every page change, so that a name conflict is found early.
+        wizard.currentProperty().addListener((observable, oldValue, newValue) -> {
+            Runnable cleanup = takeAddNodeCleanup();
+            environment.background().execute(() -> {
+                autosave.flush();
+                cleanup.run();
+            });
+            keychainSync.saveSecrets();
+        });
+        view = new WizardView(wizard, pages, draft, workbench, saved, texts, window);
+        PagePreloader.install(view, environment.scheduler(), environment.ui());
+    }
+
+    public WizardView view() {
+        return view;
+    }
+
+    public WizardViewModel wizard() {
+        return wizard;
+    }
+
+    public DraftModel draft() {
+        return draft;
+    }
+
+    public NodesViewModel nodes() {
+        return nodes;
+    }
+
+    public GitViewModel git() {
+        return git;
+    }
+
+    public ReviewViewModel review() {
+        return review;
+    }
+
+    /** Opens a new draft on the first wizard step. */
+    public void openNew(ClusterDraft newDraft) {
+        open(WelcomeViewModel.Opening.ofNew(newDraft));
+    }
+
+    /** Opens a plan file. Its problems are shown on the first page. */
+    public void open(Path planFile) {
+        welcome.openFile(planFile);
+    }
+
+    private ModalDialog createAddNodeDialog(
+            PageContext context, MaintenanceViewModel maintenance, DesktopIntegration desktop) {
+        AddNodeViewModel addNode = new AddNodeViewModel(
+                context,
+                nodes,
+                path -> path.startsWith("git.")
+                        ? git.field(path)
+                        : path.startsWith("ssh.") ? nodes.field(path) : certificates.field(path));
+        addNode.onStart(prepared -> {
+            maintenance.cancel();
+            startRun(prepared);
+            addNodeCleanup = addNode::revertIfNotJoined;
+        });
+        maintenance.onConfirmationClosed(addNode::cancel);
+        return AddNodeDialog.open(addNode, desktop, maintenance::cancel);
+    }
+
+    /** Returns the add-node cleanup to run when the Run page or the window is left. */
+    private Runnable takeAddNodeCleanup() {
+        Runnable cleanup = run.isRunning() ? () -> {} : addNodeCleanup;
+        addNodeCleanup = run.isRunning() ? addNodeCleanup : () -> {};
+        return cleanup;
+    }
+
+    private ModalDialog createImportDialog(
+            PageContext context,
+            WelcomeViewModel welcome,
+            DesktopIntegration desktop,
+            WelcomeViewModel.ImportSource importMethod) {
+        if (importMethod == WelcomeViewModel.ImportSource.KIT) {
+            RecoveryKitImportViewModel kitOpening = new RecoveryKitImportViewModel(context);
+            return connectImportDialog(
+                    kitOpening.arrival(),
+                    new RecoveryKitImportView(kitOpening, context.texts(), desktop),
+                    context.texts(),
+                    welcome,
+                    imported -> recovery.onKitImported(
+                            kitOpening.passphraseProperty().get()));
+        }
+        ExistingClusterImportViewModel adoption = new ExistingClusterImportViewModel(context);
+        return connectImportDialog(
+                adoption.arrival(),
+                new ExistingClusterImportView(adoption, context.texts(), desktop),
+                context.texts(),
+                welcome,
+                imported -> adoption.transferSecrets(nodes, imported));
+    }
+
+    /**
+     * Creates the dialog for an import.
+     *
+     * @param provideSecrets stores the secrets that were entered during the import
+     */
+    private ModalDialog connectImportDialog(
+            ClusterImport clusterImport,
+            ImportView importView,
+            Texts texts,
+            WelcomeViewModel welcome,
+            Consumer<ClusterDraft> provideSecrets) {
+        clusterImport.onImported(imported -> {
+            welcome.cancel();
+            WelcomeViewModel.Opening opening = new WelcomeViewModel.Opening(
+                    imported.draft(),
+                    Optional.of(imported.draft()),
+                    imported.complete() ? BuildStage.BUILT : BuildStage.PLANNED);
+            if (open(opening, () -> provideSecrets.accept(imported.draft())) && !imported.complete()) {
+                wizard.openFirstIncompletePage();
+            }
+            importView.viewModel().cancel();
+        });
+        return ClusterImportDialog.of(clusterImport, importView, texts, welcome::cancel);
+    }
+
+    /** Returns the most recently reviewed plan, or empty if there is none yet. */
+    ObservableValue<Optional<PreparedPlan>> planProperty() {
+        return run.planProperty();
+    }
+
+    void startRun(PreparedPlan prepared) {
+        draft.preparedProperty().set(Optional.of(prepared));
+        wizard.navigateTo(PageId.RUN);
+    }
+
+    /** Navigates after an operation. After an uninstall, the cluster is closed. */
+    private void returnTo(PageId page) {
+        if (page == PageId.WELCOME) {
+            wizard.restart(page);
+        } else {
+            wizard.navigateTo(page);
+        }
+    }
+
+    private void goToField(PageId page, FieldPath field) {
+        wizard.goToReached(page);
+        view.focus(field);
+    }
+
+    /**
+     * Opens an existing cluster on its dashboard, with every page except Run accessible. An interrupted build opens on
+     * Review, which checks what is already done. A draft opens on the first page that needs input.
+     */
+    private void open(WelcomeViewModel.Opening opening) {
+        open(opening, () -> {});
+    }
+
+    /**
+     * Saves the previous cluster's changes first, and keeps that cluster open if they cannot be written.
+     *
+     * @param provideSecrets stores the secrets that were already entered for the new cluster
+     * @return whether the new cluster was opened
+     */
+    private boolean open(WelcomeViewModel.Opening opening, Runnable provideSecrets) {
+        // Any other problem would block opening a cluster permanently.
+        Optional<Problem> unsaved = autosave.flush().filter(problem -> problem.code() == ProblemCode.STORE_UNWRITABLE);
+        welcome.setBlocker(unsaved);
+        if (unsaved.isPresent()) {
+            return false;
+        }
+        nodes.reset();
+        certificates.reset();
+        git.reset();
+        recovery.reset();
+        if (opening.stage() == BuildStage.BUILT) {
+            recovery.markClusterExists();
+        }
+        autosave.open(opening.draft(), opening.stored());
+        keychainSync.onClusterOpened(opening.stage() == BuildStage.BUILT);
+        // At this point the previous cluster's keychain secrets have been dropped.
+        provideSecrets.run();
+        if (opening.stage() == BuildStage.BUILT && draft.spec().isPresent()) {
+            wizard.reopen(
+                    wizard.pageIds().stream()
+                            .filter(id -> id != PageId.RUN && id != PageId.CLUSTER)
+                            .toList(),
+                    PageId.CLUSTER);
+        } else if (opening.stage() == BuildStage.STARTED && draft.spec().isPresent()) {
+            wizard.reopen(
+                    wizard.pageIds().stream()
+                            .takeWhile(id -> id != PageId.REVIEW)
+                            .toList(),
+                    PageId.REVIEW);
+        } else if (opening.stored().isPresent()) {
+            wizard.resumeDraft();
+        } else {
+            wizard.restart(PageId.NETWORK);
+        }
+        return true;
+    }
+
+    /** Saves pending changes immediately and returns the problem if that fails. Blocks while writing. */
+    public Optional<Problem> save() {
+        return autosave.flush();
+    }
+
+    boolean hasUnsavedChanges() {
+        return autosave.hasUnsavedChanges();
+    }
+
+    /** Writes the draft to a plan file at another location. Blocks while writing. */
+    void saveTo(Path planFile) throws ProblemException {
+        workbench.planFiles().write(draft.get(), planFile);
+    }
+
+    /**
+     * Returns whether the window may close immediately. During a run the user is asked first, and {@code close} is
+     * called if they agree. A Practice run is cancelled without asking, because nothing of it is kept.
+     */
+    public boolean mayClose(Window owner, Runnable close) {
+        if (workbench.isPractice() && run.isRunning()) {
+            cancelRun(close);
+            return false;
+        }
+        return runPage == null || runPage.mayClose(owner, close);
+    }
+
+    /** Called when another session is shown instead. This one keeps its state. */
+    void suspend() {
+        wizard.leave();
+        background.execute(autosave::flush);
+    }
+
+    /** Called when this session is shown again. */
+    void resume() {
+        wizard.resume();
+    }
+
+    /** Cancels a running run without asking and then calls back, or calls back immediately if there is none. */
+    void cancelRun(Runnable callback) {
+        run.stopThen(RunEvent.CancelMode.NOW, callback);
+    }
+
+    /**
+     * Saves pending changes and closes the workbench in the background. The future completes when that is done. Call on
+     * the FX thread.
+     */
+    CompletableFuture<Void> close() {
+        wizard.leave();
+        keychainSync.saveSecrets();
+        Runnable cleanup = takeAddNodeCleanup();
+        return CompletableFuture.runAsync(
+                () -> {
+                    autosave.flush();
+                    cleanup.run();
+                    keychainSync.awaitPendingWrites();
+                    workbench.close();
+                },
+                background);
+    }
+}

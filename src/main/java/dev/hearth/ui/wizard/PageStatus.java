@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.wizard;
+
+import java.util.Locale;
+
+/** The status of a page in the step list. */
+public enum PageStatus {
+    /** The page has not been visited. */
+    EMPTY,
+    VALID,
+    WARN,
+    ERROR,
+    /** Input on an earlier page has changed since the last visit. The page's own input is kept. */
+    STALE,
+    /** Only secrets of an existing cluster are missing. They are requested when they are needed. */
+    ASKED,
+    /** The user has opted out of what this page configures. */
+    LEFT_OUT;
+
+    /** Returns the id used in text keys ({@code step.state.<id>}) and style classes. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

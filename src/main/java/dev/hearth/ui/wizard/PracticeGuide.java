@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.wizard;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.ui.Workbench.InjectableFault;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.draft.MissingInput;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+
+/**
+ * Tracks the user's progress through a Practice scenario: a fault is injected, Hearth reports it, the fault is cleared,
+ * and the user continues. Use only on the FX thread.
+ */
+final class PracticeGuide {
+    /** The phase of the scenario. */
+    enum Phase {
+        BEGIN,
+        CHOSEN,
+        NAMED,
+        MENDED,
+        /** The cluster is built and has no problems. */
+        STANDS
+    }
+
+    private static final Set<PageId> POST_BUILD_PAGES = EnumSet.of(PageId.DONE, PageId.CLUSTER);
+
+    /**
+     * The state to display.
+     *
+     * @param fault the most recently enabled fault that is still active
+     * @param reportedProblem the problem that Hearth reported for it
+     */
+    record State(Phase phase, Optional<InjectableFault> fault, Optional<Problem> reportedProblem) {}
+
+    private final List<InjectableFault> faults;
+    private final DraftModel draft;
+    private final WizardViewModel wizard;
+    private final ReadOnlyObjectWrapper<State> state =
+            new ReadOnlyObjectWrapper<>(new State(Phase.BEGIN, Optional.empty(), Optional.empty()));
+    /** The faults in the order in which they were enabled, each with the problems that existed before it. */
+    private final SequencedMap<InjectableFault, Set<Problem>> problemsBeforeFault = new LinkedHashMap<>();
+
+    PracticeGuide(List<InjectableFault> faults, DraftModel draft, WizardViewModel wizard) {
+        this.faults = faults;
+        this.draft = draft;
+        this.wizard = wizard;
+        for (PageId id : wizard.pageIds()) {
+            wizard.page(id).problems().addListener((observable, oldValue, newValue) -> update());
+            // This changes when a run starts or ends.
+            wizard.page(id).mayGoBack().addListener((observable, oldValue, newValue) -> update());
+        }
+        wizard.currentProperty().addListener((observable, oldValue, newValue) -> update());
+        draft.draftProperty().addListener((observable, oldValue, newValue) -> update());
+        draft.keychainStateProperty().addListener((observable, oldValue, newValue) -> update());
+    }
+
+    List<InjectableFault> faults() {
+        return faults;
+    }
+
+    ReadOnlyObjectProperty<State> stateProperty() {
+        return state.getReadOnlyProperty();
+    }
+
+    long activeFaultCount() {
+        return faults.stream().filter(InjectableFault::isEnabled).count();
+    }
+
+    /** Returns whether the fault can be enabled and triggered now. A plan that is being run must not be changed. */
+    boolean canEnable(InjectableFault fault) {
+        return fault.isAvailable()
+                && (wizard.currentPage().mayGoBack().getValue()
+                        || fault.prepareDraft(draft.get()).equals(draft.get()));
+    }
+
+    /**
+     * Enables or disables a fault. If the normal flow would not trigger it, this fills in the required settings and
+     * opens the relevant page.
+     */
+    void setEnabled(InjectableFault fault, boolean enabled) {
+        if (fault.isEnabled() == enabled) {
+            return;
+        }
+        if (enabled) {
+            if (wizard.currentPage().mayGoBack().getValue()) {
+                draft.edit(fault::prepareDraft);
+                fault.relatedField()
+                        .flatMap(PageId::of)
+                        .filter(page -> page != wizard.currentProperty().get())
+                        .ifPresent(wizard::skipTo);
+            }
+            problemsBeforeFault.putLast(fault, problems().collect(Collectors.toSet()));
+        }
+        fault.setEnabled(enabled, draft.get());
+        if (enabled) {
+            state.set(new State(Phase.CHOSEN, Optional.of(fault), Optional.empty()));
+        } else if (activeFaultCount() == 0) {
+            state.set(new State(Phase.MENDED, state.get().fault(), state.get().reportedProblem()));
+        } else {
+            update();
+        }
+    }
+
+    /** Disables all active faults. */
+    void clearFaults() {
+        faults.stream().filter(InjectableFault::isEnabled).forEach(fault -> setEnabled(fault, false));
+    }
+
+    /**
+     * Returns the problems of all reached pages and of the keychain. Keychain problems block no page and are therefore
+     * added separately.
+     */
+    private Stream<Problem> problems() {
+        return Stream.concat(
+                wizard.pageIds().stream()
+                        .filter(wizard::isReached)
+                        .flatMap(id -> wizard.page(id).problems().getValue().stream()),
+                draft.keychainStateProperty().get().problem().stream());
+    }
+
+    /**
+     * Recomputes the state. An existing cluster has its own phases. A reported problem may be transient, for example
+     * during a reboot, so only the current problem counts. Hearth itself may also have fixed the fault.
+     */
+    private void update() {
+        faults.stream()
+                .filter(fault -> fault.isEnabled() && !fault.affects(draft.get()))
+                .findFirst()
+                .ifPresent(avoided -> setEnabled(avoided, false));
+        State current = state.get();
+        if (activeFaultCount() == 0
+                && POST_BUILD_PAGES.contains(wizard.currentProperty().get())) {
+            Optional<Problem> firstProblem =
+                    wizard.currentPage().problems().getValue().stream().findFirst();
+            if (firstProblem.isEmpty() || current.fault().isEmpty()) {
+                state.set(
+                        new State(firstProblem.isEmpty() ? Phase.STANDS : Phase.NAMED, Optional.empty(), firstProblem));
+                return;
+            }
+        }
+        if (current.phase() == Phase.MENDED
+                && current.reportedProblem()
+                        .filter(earlier -> problems().noneMatch(earlier::equals))
+                        .isPresent()) {
+            // The check has run again, and the problem is gone.
+            state.set(new State(Phase.BEGIN, Optional.empty(), Optional.empty()));
+            return;
+        }
+        if (current.fault().isEmpty() || current.phase() == Phase.MENDED) {
+            return;
+        }
+        Optional<Map.Entry<InjectableFault, Set<Problem>>> newest =
+                problemsBeforeFault.sequencedEntrySet().reversed().stream()
+                        .filter(each -> each.getKey().isEnabled())
+                        .findFirst();
+        if (newest.isPresent()) {
+            // Missing input is not caused by the fault.
+            Optional<Problem> reported = problems()
+                    .filter(problem -> newest.get().getKey().mayHaveCaused(problem)
+                            && !MissingInput.isMissingInput(problem)
+                            && !newest.get().getValue().contains(problem))
+                    .findFirst();
+            state.set(new State(
+                    reported.isPresent() ? Phase.NAMED : Phase.CHOSEN, newest.map(Map.Entry::getKey), reported));
+        } else {
+            state.set(new State(Phase.MENDED, current.fault(), current.reportedProblem()));
+        }
+    }
+}

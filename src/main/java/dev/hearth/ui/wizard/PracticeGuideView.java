@@ -1,0 +1,91 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.wizard;
+
+import atlantafx.base.theme.Styles;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.control.Buttons;
+import dev.hearth.ui.control.CachingVBox;
+import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.fx.Icon;
+import dev.hearth.ui.fx.LazyTooltip;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import javafx.geometry.Pos;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
+import javafx.scene.layout.HBox;
+
+/** The Practice side panel, which suggests what to try next. */
+final class PracticeGuideView extends CachingVBox {
+    private final PracticeGuide guide;
+    private final Texts texts;
+    private final Label text = Labels.wrapping("", "h-small");
+    private final Button clearButton;
+    private final MenuButton faultButton;
+
+    /**
+     * Creates the panel.
+     *
+     * @param speedMenu the simulation speed menu, or empty if the speed cannot be changed
+     * @param restart restarts Practice mode from scratch
+     */
+    PracticeGuideView(PracticeGuide guide, Optional<SimulationSpeedMenu> speedMenu, Texts texts, Runnable restart) {
+        super(8);
+        this.guide = guide;
+        this.texts = texts;
+        setId("story");
+        getStyleClass().add("h-story");
+        HBox header = new HBox(
+                4,
+                Icon.PRACTICE.create("h-accent"),
+                Labels.singleLine(texts.get("story.title"), "h-strong"),
+                Labels.spacer());
+        speedMenu.ifPresent(menu -> header.getChildren().add(menu.button("story-pace")));
+        Button restartButton = new Button("", Icon.RETRY.create());
+        restartButton.setId("story-anew");
+        restartButton.getStyleClass().addAll(Styles.SMALL, Styles.FLAT, Styles.BUTTON_ICON, "h-story-tool");
+        restartButton.setAccessibleText(texts.get("practice.anew").replace("_", ""));
+        LazyTooltip.install(restartButton, restartButton.getAccessibleText());
+        restartButton.setOnAction(event -> restart.run());
+        header.getChildren().add(restartButton);
+        header.setAlignment(Pos.CENTER_LEFT);
+        text.setId("story-text");
+        clearButton = Buttons.of("story-mend", Icon.WRENCH, texts.get("story.mend"), guide::clearFaults, Styles.SMALL);
+        faultButton = new FaultMenu(guide, texts, "story-choose").button(texts.get("story.choose"));
+        getChildren().addAll(header, text, clearButton, faultButton);
+        guide.stateProperty().subscribe(this::show);
+    }
+
+    private void show(PracticeGuide.State state) {
+        String phase = state.phase().name().toLowerCase(Locale.ROOT);
+        text.setText(texts.get(
+                "story." + phase,
+                Map.of(
+                        "mishap",
+                        state.fault()
+                                .map(fault -> texts.get("mishap." + fault.id()))
+                                .orElse(""),
+                        "next",
+                        state.fault()
+                                .map(fault -> texts.get("mishap." + fault.id() + ".next"))
+                                .orElse(""),
+                        "problem",
+                        state.reportedProblem()
+                                .map(problem -> ProblemText.of(problem, texts).title())
+                                .orElse(""))));
+        boolean hasActiveFault = guide.activeFaultCount() > 0;
+        boolean hadFocus = clearButton.isFocused() || faultButton.isFocused();
+        clearButton.setVisible(hasActiveFault);
+        clearButton.setManaged(hasActiveFault);
+        // A problem that no injected fault caused is fixed on the page itself.
+        boolean canChooseFault = !hasActiveFault && state.phase() != PracticeGuide.Phase.NAMED;
+        faultButton.setVisible(canChooseFault);
+        faultButton.setManaged(canChooseFault);
+        if (hadFocus) {
+            (hasActiveFault ? clearButton : faultButton).requestFocus();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.wizard;
+
+import dev.hearth.domain.problem.FieldPath;
+import javafx.scene.Node;
+
+/** A page of the wizard, consisting of a model and a view. */
+public interface WizardPage {
+    PageModel pageModel();
+
+    /** Returns the view, which is created once. Call on the FX thread. */
+    Node view();
+
+    /** Focuses the control of a field. Does nothing if the page has no such control. */
+    default void focus(FieldPath field) {}
+
+    /** Focuses the control where work on this page begins. */
+    default void focusFirst() {}
+}

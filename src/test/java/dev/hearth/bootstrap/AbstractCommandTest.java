@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.cli.HearthCommand;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.execution.Engine;
+import dev.hearth.engine.execution.InMemoryJournal;
+import dev.hearth.engine.execution.WriteLock;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunLimits;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.ui.Workbench;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Base class for tests that run a sequence of commands with the real steps on one simulated homelab. */
+abstract class AbstractCommandTest {
+    @TempDir
+    Path folder;
+
+    final StringWriter out = new StringWriter();
+    final StringWriter err = new StringWriter();
+    final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    String plan = "";
+    /** Called after the preflight checks, when a run starts. */
+    StartHook beforeRun = () -> {};
+    /** The lock that a run acquires before its first change. */
+    Optional<WriteLock> writeLock = Optional.empty();
+
+    private final HearthCommand commands = createCommand();
+
+    @FunctionalInterface
+    interface StartHook {
+        void run() throws ProblemException;
+    }
+
+    @BeforeAll
+    static void useEnglish() {
+        Locale.setDefault(Locale.ENGLISH);
+    }
+
+    @BeforeEach
+    void writeSecretsFile() throws Exception {
+        plan = folder.resolve("home.yaml").toString();
+        Path secrets = folder.resolve("secrets.yaml");
+        Files.createFile(secrets, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.writeString(secrets, "ssh-password: practice\nsudo-password: practice\n");
+    }
+
+    @AfterEach
+    void closeWorkbench() {
+        workbench.close();
+    }
+
+    void build(int nodes, String scope) throws Exception {
+        build(workbench.initialDraft().nodes().subList(0, nodes), scope);
+    }
+
+    void build(List<ClusterDraft.Node> nodes, String scope) throws Exception {
+        ClusterDraft draft = workbench.initialDraft();
+        workbench
+                .planFiles()
+                .write(draft.withNodes(nodes).withPlatform(draft.platform().withScope(scope)), Path.of(plan));
+        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
+    }
+
+    /**
+     * Returns a node of the plan.
+     *
+     * @param number the node's position, starting at 1
+     */
+    NodeSpec node(int number) throws Exception {
+        return workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec()
+                .nodes()
+                .get(number - 1);
+    }
+
+    /** Returns the node's actual fingerprint as a value for {@code --host-key}. */
+    String hostKeyOption(int number) throws Exception {
+        return node(number).name() + "="
+                + workbench.hosts().fetchHostKey(node(number).access()).fingerprint();
+    }
+
+    void awaitSsh(String address) throws Exception {
+        while (workbench
+                        .network()
+                        .probeTcp(Ipv4.of(address), 22, Duration.ofSeconds(1))
+                        .state()
+                != LocalNetwork.TcpProbeResult.State.OPEN) {
+            workbench.homelab().clock().sleep(Duration.ofSeconds(1));
+        }
+    }
+
+    KubernetesApi api() throws Exception {
+        return workbench
+                .homelab()
+                .apis()
+                .open("192.168.5.200", workbench.kubeconfigs().load(workbench.kubeconfig("practice")));
+    }
+
+    /** Returns the node names through the VIP, waiting for it to fail over if necessary. */
+    List<String> nodeNames() throws Exception {
+        while (workbench
+                .network()
+                .pingApi(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1))
+                .isEmpty()) {
+            workbench.homelab().clock().sleep(Duration.ofSeconds(1));
+        }
+        return api().nodes().stream().map(KubernetesNode::name).sorted().toList();
+    }
+
+    String vipHolder() throws Exception {
+        return api().leaseHolder("kube-system", "plndr-cp-lock").orElse("");
+    }
+
+    boolean secretExists(String name) throws Exception {
+        return api().objects()
+                .get(new ObjectRef("v1", "Secret", "kube-system", name))
+                .isPresent();
+    }
+
+    String leftovers(String host) throws Exception {
+        var access = workbench.check(workbench.initialDraft()).spec().nodes().stream()
+                .filter(node -> node.access().host().equals(host))
+                .findFirst()
+                .orElseThrow()
+                .access();
+        return String.join(
+                ", ",
+                new dev.hearth.node.NodeClient(host, workbench.hosts().connect(access))
+                        .listLeftovers(Ipv4.of("192.168.5.200")));
+    }
+
+    String output() {
+        return out + "\n" + err;
+    }
+
+    int run(String... args) {
+        List<String> allArgs = new ArrayList<>(List.of(args));
+        allArgs.addAll(List.of("--secrets", folder.resolve("secrets.yaml").toString()));
+        return runWithoutSecrets(allArgs.toArray(String[]::new));
+    }
+
+    int runWithoutSecrets(String... args) {
+        out.getBuffer().setLength(0);
+        err.getBuffer().setLength(0);
+        return commands.createCommandLine(args)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(args);
+    }
+
+    private HearthCommand createCommand() {
+        // A command closes its workbench, but here the homelab must outlive several commands.
+        Workbench shared = (Workbench) Proxy.newProxyInstance(
+                Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("start")) {
+                        beforeRun.run();
+                        if (writeLock.isPresent() && arguments[1] == RunEvent.Mode.APPLY) {
+                            @SuppressWarnings("unchecked")
+                            Consumer<JournalEntry> listener = (Consumer<JournalEntry>) arguments[2];
+                            return new TransientRun(
+                                    new Engine(workbench.homelab().clock(), RunLimits.defaults(), writeLock.get())
+                                            .start(
+                                                    ((Workbench.PreparedPlan) arguments[0]).plan(),
+                                                    RunEvent.Mode.APPLY,
+                                                    new InMemoryJournal(),
+                                                    listener,
+                                                    line -> {}));
+                        }
+                    }
+                    try {
+                        return method.getName().equals("close") ? null : method.invoke(workbench, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        return new HearthCommand(() -> shared, () -> shared, practice -> 0);
+    }
+}

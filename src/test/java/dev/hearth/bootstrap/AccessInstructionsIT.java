@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import org.junit.jupiter.api.Test;
+
+class AccessInstructionsIT extends AbstractCommandTest {
+    @Test
+    void printsAccessInstructionsAfterBuild() throws Exception {
+        build(1, "platform");
+        String password = workbench.adminPassword("practice").orElseThrow().revealText();
+        assertTrue(
+                out.toString()
+                        .contains("kubectl reaches it with the kubeconfig " + workbench.kubeconfig("practice")
+                                + "\nArgo CD: https://argocd.home.arpa/\nThe password of its user admin is in "),
+                this::output);
+        assertFalse(output().contains(password), this::output);
+        workbench.deleteAdminPassword("practice");
+        assertEquals(ExitCodes.OK, run("apply", plan));
+        assertTrue(
+                out.toString().contains("Argo CD: https://argocd.home.arpa/\nBrowsers find"),
+                "nothing was to be done, and the password was taken over: " + output());
+    }
+
+    /** A URL is useless while its name does not resolve and the browser does not trust its CA. */
+    @Test
+    void printsDnsAndRootCaInstructions() throws Exception {
+        build(1, "platform");
+        assertTrue(out.toString().contains("once *.home.arpa leads to 192.168.5.201"), this::output);
+        assertTrue(out.toString().contains("\n    192.168.5.201 argocd.home.arpa traefik.home.arpa\n"), this::output);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "-n cert-manager get secret hearth-ca -o jsonpath='{.data.tls\\.crt}' | base64 -d > practice-ca.crt\n"),
+                this::output);
+    }
+
+    @Test
+    void printsOnlyKubeconfigForControlPlaneScope() throws Exception {
+        build(1, "control-plane");
+        assertTrue(
+                out.toString()
+                        .endsWith("kubectl reaches it with the kubeconfig " + workbench.kubeconfig("practice") + "\n"),
+                this::output);
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeCommands;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests importing a cluster that Hearth built on a workstation that has no plan, kubeconfig or recovery kit for it. */
+@Timeout(120)
+class AdoptCommandIT extends AbstractCommandTest {
+    @Test
+    void recognizesClusterBuiltByHearthWhenNameMatches() throws Exception {
+        build(3, "platform");
+        ClusterDraft built = workbench.planFiles().read(Path.of(plan)).draft();
+        workbench
+                .planFiles()
+                .write(
+                        built.withAdvanced(built.advanced()
+                                .withRegistries(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000"))))),
+                        Path.of(plan));
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        Path importedPlan = folder.resolve("again.yaml");
+        assertEquals(
+                ExitCodes.OK,
+                run(
+                        "adopt",
+                        importedPlan.toString(),
+                        "--name",
+                        "practice",
+                        "--host",
+                        "192.168.5.11",
+                        "--user",
+                        "homelab"),
+                this::output);
+        assertTrue(out.toString().contains("Hearth built this cluster"), this::output);
+        assertFalse(Files.readString(importedPlan).contains("adopted"), () -> read(importedPlan));
+        assertTrue(Files.readString(importedPlan).contains("http://192.168.5.9:5000"), () -> read(importedPlan));
+        assertEquals(ExitCodes.OK, run("status", importedPlan.toString(), "--steps"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", importedPlan.toString()), this::output);
+        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+
+        Path renamedPlan = folder.resolve("other.yaml");
+        run("adopt", renamedPlan.toString(), "--name", "mine", "--host", "192.168.5.11", "--user", "homelab");
+        assertTrue(err.toString().contains("Hearth built this cluster, as practice"), this::output);
+        assertTrue(Files.readString(renamedPlan).contains("adopted: yes"), () -> read(renamedPlan));
+    }
+
+    /**
+     * k3sup, k3s-ansible and {@code curl | sh} create such clusters: the nodes joined through the first server's own IP
+     * address.
+     */
+    @Test
+    void monitorsAndExpandsClusterWithoutVip() throws Exception {
+        build(2, "control-plane");
+        api().objects().delete(new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds"));
+        String importedPlan = folder.resolve("mine.yaml").toString();
+        assertEquals(
+                ExitCodes.OK,
+                run("adopt", importedPlan, "--name", "mine", "--host", "192.168.5.11", "--user", "homelab"),
+                this::output);
+        assertTrue(err.toString().contains("The API is at node1's own address"), this::output);
+        assertTrue(
+                Files.readString(Path.of(importedPlan)).contains("vip: 192.168.5.11"),
+                () -> read(Path.of(importedPlan)));
+        String explanation =
+                "The API answers at node1's own address, 192.168.5.11: while node1 is off, kubectl reaches nothing, and no node can join.";
+        assertEquals(ExitCodes.OK, run("status", importedPlan), this::output);
+        assertTrue(out.toString().contains(explanation) && out.toString().contains("Healthy"), this::output);
+        assertEquals(ExitCodes.OK, run("status", importedPlan, "--steps"), this::output);
+
+        assertEquals(
+                ExitCodes.OK,
+                run(
+                        "add-node",
+                        importedPlan,
+                        "--name",
+                        "node3",
+                        "--host",
+                        "192.168.5.13",
+                        "--role",
+                        "agent",
+                        "--accept-new-host-keys"),
+                this::output);
+        assertTrue(out.toString().contains("0 changes"), this::output);
+        assertEquals(ExitCodes.OK, run("status", importedPlan, "--steps"), this::output);
+        assertEquals(ExitCodes.OK, run("plan", importedPlan), this::output);
+        assertEquals(ExitCodes.OK, run("repair", importedPlan), this::output);
+        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+
+        assertEquals(ExitCodes.FINDINGS, run("drill", importedPlan), this::output);
+        assertTrue(err.toString().contains("There is no shared address that could move"), this::output);
+        assertEquals(ExitCodes.FINDINGS, run("remove-node", importedPlan, "node1", "--confirm", "node1"), this::output);
+        assertTrue(err.toString().contains("The API is at the address of node1"), this::output);
+        assertEquals(ExitCodes.FINDINGS, run("uninstall", importedPlan, "--confirm", "mine"), this::output);
+        assertEquals(ExitCodes.OK, run("remove-node", importedPlan, "node3", "--confirm", "node3"), this::output);
+        assertEquals(ExitCodes.OK, run("status", importedPlan, "--steps"), this::output);
+
+        workbench.homelab().setPower("node1", false);
+        assertEquals(ExitCodes.CHANGES, run("status", importedPlan), this::output);
+        assertTrue(
+                out.toString().contains("The API does not answer at node1's own address, 192.168.5.11"), this::output);
+    }
+
+    /**
+     * Servers that Hearth joined to an imported cluster keep that cluster's settings, even if they are the only servers
+     * left.
+     */
+    @Test
+    void doesNotReconfigureRemainingServersOfImportedCluster() throws Exception {
+        build(2, "control-plane");
+        assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
+        ClusterSpec spec = Objects.requireNonNull(workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec());
+        String snapshot =
+                workbench.operations().snapshots(spec).all().getFirst().name();
+        String joinedConfig =
+                "# hearth-cluster: practice\ncluster-cidr: \"10.9.0.0/16\"\ntls-san: [\"192.168.5.200\"]\n";
+        for (NodeSpec node : spec.nodes()) {
+            workbench
+                    .hosts()
+                    .connect(node.access())
+                    .run(NodeCommands.writeFile(K3sPaths.CONFIG, "0600", Secret.of(joinedConfig)));
+        }
+        for (String command : List.of(
+                "repair " + plan,
+                "apply " + plan,
+                "snapshot restore " + plan + " " + snapshot + " --confirm practice")) {
+            assertNotEquals(ExitCodes.OK, run(command.split(" ")), this::output);
+            assertTrue(err.toString().contains("Other hands began this cluster"), this::output);
+            for (NodeSpec node : spec.nodes()) {
+                assertEquals(
+                        joinedConfig,
+                        workbench
+                                .hosts()
+                                .connect(node.access())
+                                .run(NodeCommands.readFile(K3sPaths.CONFIG))
+                                .stdout(),
+                        command);
+            }
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (java.io.IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,322 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunEvent.Outcome;
+import dev.hearth.port.FailureDiagnostics;
+import dev.hearth.port.Preflight;
+import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.ui.Workbench.InjectableFault;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests the ten Practice fault scenarios: each fault is reported and fixed, and the cluster becomes ready. */
+@Timeout(180)
+class FaultScenariosIT {
+    private PracticeWorkbench workbench;
+    private final List<RunEvent> events = new CopyOnWriteArrayList<>();
+
+    @BeforeEach
+    void setUp() throws Exception {
+        workbench = PracticeWorkbench.create(new FastForwardClock());
+        for (NodeSpec node : withFourthNode().nodes()) {
+            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+        }
+    }
+
+    @AfterEach
+    void tearDown() {
+        workbench.close();
+    }
+
+    private ClusterSpec spec(ClusterDraft draft) {
+        return Objects.requireNonNull(
+                workbench.check(draft).spec(),
+                () -> workbench.check(draft).problems().toString());
+    }
+
+    private ClusterSpec controlPlane() {
+        return spec(workbench
+                .initialDraft()
+                .withPlatform(workbench.initialDraft().platform().withScope("control-plane")));
+    }
+
+    private ClusterSpec platform() {
+        return spec(workbench.initialDraft());
+    }
+
+    private ClusterSpec withFourthNode() {
+        List<ClusterDraft.Node> nodes = new ArrayList<>(workbench.initialDraft().nodes());
+        nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "", "", ClusterDraft.Ssh.empty()));
+        return spec(workbench
+                .initialDraft()
+                .withPlatform(workbench.initialDraft().platform().withScope("control-plane"))
+                .withNodes(nodes));
+    }
+
+    /** Returns the spec as the window fills it in when the user selects the fault. */
+    private ClusterSpec withRoute53(SimulatedFault fault) {
+        return spec(workbench.homelab().prepareDraft(fault, workbench.initialDraft()));
+    }
+
+    private Outcome run(ClusterSpec spec, RunEvent.Mode mode) throws Exception {
+        events.clear();
+        return workbench
+                .start(workbench.prepare(spec), mode, entry -> events.add(entry.event()), line -> {})
+                .await();
+    }
+
+    private Outcome apply(ClusterSpec spec) throws Exception {
+        return run(spec, RunEvent.Mode.APPLY);
+    }
+
+    private List<ProblemCode> failureCodes() {
+        return events.stream()
+                .filter(RunEvent.StepFailed.class::isInstance)
+                .map(event -> ((RunEvent.StepFailed) event).problem().code())
+                .distinct()
+                .toList();
+    }
+
+    private String describeFailures() {
+        return events.stream()
+                .filter(RunEvent.StepFailed.class::isInstance)
+                .toList()
+                .toString();
+    }
+
+    /** Returns the findings that prevent a build from starting. */
+    private List<ProblemCode> preflightCodes(ClusterSpec spec) throws Exception {
+        return codes(workbench.preflight().inspect(spec).findings());
+    }
+
+    private static List<ProblemCode> codes(List<Preflight.Finding> findings) {
+        return findings.stream()
+                .filter(finding -> finding.status() == Preflight.Status.BLOCKING
+                        || finding.status() == Preflight.Status.SHOULD_FIX)
+                .map(Preflight.Finding::problem)
+                .filter(Objects::nonNull)
+                .map(Problem::code)
+                .distinct()
+                .toList();
+    }
+
+    private void assertBuildFailsUntilFixed(SimulatedFault fault, ClusterSpec spec, ProblemCode expected)
+            throws Exception {
+        workbench.homelab().setFault(fault, true);
+        assertEquals(Outcome.FAILED, apply(spec));
+        assertTrue(failureCodes().contains(expected), this::describeFailures);
+        workbench.homelab().setFault(fault, false);
+        assertEquals(Outcome.READY, apply(spec), this::describeFailures);
+    }
+
+    private void assertPreflightDetects(SimulatedFault fault, ProblemCode expected) throws Exception {
+        assertEquals(List.of(), preflightCodes(controlPlane()));
+        workbench.homelab().setFault(fault, true);
+        assertTrue(preflightCodes(controlPlane()).contains(expected), () -> expected + " is not found");
+        workbench.homelab().setFault(fault, false);
+        assertEquals(List.of(), preflightCodes(controlPlane()));
+        assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
+    }
+
+    @Test
+    void failsOnVipConflictAndSucceedsAfterCorrection() throws Exception {
+        assertBuildFailsUntilFixed(SimulatedFault.VIP_TAKEN, controlPlane(), ProblemCode.VIP_TAKEN);
+    }
+
+    @Test
+    void failsOnWrongSudoPasswordAndSucceedsAfterCorrection() throws Exception {
+        assertBuildFailsUntilFixed(SimulatedFault.WRONG_SUDO_PASSWORD, controlPlane(), ProblemCode.SUDO_PASSWORD_WRONG);
+    }
+
+    @Test
+    void preflightDetectsClockSkew() throws Exception {
+        assertPreflightDetects(SimulatedFault.CLOCK_OFF, ProblemCode.PREFLIGHT_CLOCK);
+    }
+
+    @Test
+    void diagnosesAndRemediatesBlockedVxlanPort() throws Exception {
+        workbench.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
+        assertTrue(
+                preflightCodes(platform()).contains(ProblemCode.PREFLIGHT_MESH_PORTS),
+                "the checks know it; whoever was looked at before is built on");
+        assertEquals(Outcome.FAILED, apply(platform()));
+        assertEquals(List.of(ProblemCode.WEBHOOK_SILENT), failureCodes(), this::describeFailures);
+        assertTrue(
+                events.stream()
+                        .anyMatch(event -> event instanceof RunEvent.StepDone done
+                                && done.step().value().equals("node2/join-server")),
+                "the machines do talk");
+        RunEvent.StepFailed failed = events.stream()
+                .filter(RunEvent.StepFailed.class::isInstance)
+                .map(RunEvent.StepFailed.class::cast)
+                .findFirst()
+                .orElseThrow();
+        FailureDiagnostics.Failure failure = new FailureDiagnostics.Failure(failed.problem(), "cert-manager", "");
+        List<Preflight.Finding> causes =
+                workbench.diagnosis().inspect(platform(), List.of(failure)).findCauses(failure);
+        assertEquals(
+                ProblemCode.PREFLIGHT_FIREWALL,
+                Objects.requireNonNull(causes.getFirst().problem()).code());
+        List<String> remediations = causes.getFirst().offers().stream()
+                .map(Preflight.RemediationOffer::id)
+                .toList();
+        assertEquals(List.of("node2/net.fw"), remediations);
+        assertEquals(
+                Outcome.READY,
+                apply(platform().withDecisions(PreflightDecisions.NONE.toggleRemediations(remediations, true))),
+                this::describeFailures);
+    }
+
+    @Test
+    void failsOnReadOnlyDnsCredential() throws Exception {
+        assertBuildFailsUntilFixed(
+                SimulatedFault.DNS_KEY_READ_ONLY,
+                withRoute53(SimulatedFault.DNS_KEY_READ_ONLY),
+                ProblemCode.DNS_CREDENTIAL_FORBIDDEN);
+    }
+
+    @Test
+    void failsOnAcmeRateLimit() throws Exception {
+        assertBuildFailsUntilFixed(
+                SimulatedFault.ACME_RATE_LIMIT,
+                withRoute53(SimulatedFault.ACME_RATE_LIMIT),
+                ProblemCode.ACME_RATE_LIMITED);
+    }
+
+    @Test
+    void resumesAfterNodeDiesDuringJoin() throws Exception {
+        workbench.homelab().setFault(SimulatedFault.NODE_DIES, true);
+        assertEquals(Outcome.FAILED, apply(controlPlane()));
+        assertEquals(
+                List.of("node3/join-server"),
+                events.stream()
+                        .filter(RunEvent.StepFailed.class::isInstance)
+                        .map(event -> ((RunEvent.StepFailed) event).step().value())
+                        .toList());
+        workbench.homelab().setFault(SimulatedFault.NODE_DIES, false);
+        assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
+    }
+
+    @Test
+    void detectsAndRepairsMissingTlsSan() throws Exception {
+        assertFalse(workbench.homelab().canInject(SimulatedFault.SAN_MISSING), "there is no cluster yet");
+        assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
+        NodeSpec node4 = withFourthNode().nodes().getLast();
+        assertEquals(List.of(), codes(workbench.operations().checkJoin(withFourthNode(), node4)));
+        Secret kubeconfig = workbench.kubeconfigs().load(workbench.kubeconfig("practice"));
+        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        assertEquals(
+                List.of(),
+                codes(workbench.operations().checkJoin(withFourthNode(), node4)),
+                "an adopted cluster has no kubeconfig here yet");
+        workbench.kubeconfigs().merge(workbench.kubeconfig("practice"), "practice", kubeconfig);
+        workbench.homelab().setFault(SimulatedFault.SAN_MISSING, true);
+        while (!codes(workbench.operations().checkJoin(withFourthNode(), node4))
+                .equals(List.of(ProblemCode.ADD_SAN_MISSING))) {
+            workbench.homelab().clock().sleep(Duration.ofSeconds(5));
+        }
+        assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
+        assertTrue(
+                events.stream()
+                        .anyMatch(event -> event instanceof RunEvent.StepDone done
+                                && done.step().value().equals("node1/config")),
+                "Hearth mends it");
+        assertEquals(List.of(), codes(workbench.operations().checkJoin(withFourthNode(), node4)));
+    }
+
+    @Test
+    void vipFaultsUseVipOfPlan() throws Exception {
+        ClusterDraft first = workbench
+                .initialDraft()
+                .withPlatform(workbench.initialDraft().platform().withScope("control-plane"));
+        ClusterDraft.Network old = first.network();
+        ClusterDraft moved = first.withNetwork(new ClusterDraft.Network(
+                old.subnet(),
+                old.gateway(),
+                old.dns(),
+                old.dhcp(),
+                "192.168.5.199",
+                old.pool(),
+                old.traefik(),
+                old.apiName()));
+        for (InjectableFault conflict : List.of(faultSwitch("vip-taken"), faultSwitch("old-vip"))) {
+            conflict.setEnabled(true, moved);
+            assertTrue(
+                    conflict.affects(moved) && preflightCodes(spec(moved)).contains(ProblemCode.PREFLIGHT_VIP_TAKEN),
+                    conflict::id);
+            assertFalse(conflict.affects(first), "there is a way out");
+            assertEquals(List.of(), preflightCodes(spec(first)));
+            conflict.setEnabled(false, first);
+        }
+        assertEquals(Outcome.READY, apply(spec(moved)), this::describeFailures);
+        faultSwitch("san-missing").setEnabled(true, first);
+        assertEquals(Outcome.READY, apply(spec(moved)), this::describeFailures);
+        assertTrue(
+                events.stream()
+                        .anyMatch(event -> event instanceof RunEvent.StepActing acting
+                                && acting.step().value().equals("node1/config")),
+                "it was the address of the cluster that stands");
+    }
+
+    private InjectableFault faultSwitch(String id) {
+        return workbench.faults().stream()
+                .filter(candidate -> candidate.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void failsWhileServiceLbIsEnabled() throws Exception {
+        assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
+        workbench.homelab().setFault(SimulatedFault.SERVICE_LB_ON, true);
+        workbench.homelab().clock().sleep(Duration.ofMinutes(2));
+        assertEquals(Outcome.FAILED, apply(controlPlane()));
+        assertEquals(List.of(ProblemCode.K3S_SETTING_FOREIGN), failureCodes(), this::describeFailures);
+        workbench.homelab().setFault(SimulatedFault.SERVICE_LB_ON, false);
+        workbench.homelab().clock().sleep(Duration.ofMinutes(2));
+        assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
+    }
+
+    @Test
+    void restoresLostSealingKeysFromRecoveryKit() throws Exception {
+        assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
+        workbench.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, true);
+        assertEquals(Outcome.FAILED, apply(platform()), "a new key would open nothing that was sealed so far");
+        assertEquals(List.of(ProblemCode.SEALING_KEY_LOST), failureCodes(), this::describeFailures);
+        workbench.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, false);
+        assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
+        assertEquals(
+                Optional.of("0 keys; 1 in the kit"),
+                events.stream()
+                        .filter(RunEvent.StepActing.class::isInstance)
+                        .map(RunEvent.StepActing.class::cast)
+                        .filter(acting -> acting.step().value().equals("cluster/sealing-key"))
+                        .map(RunEvent.StepActing::reason)
+                        .findFirst());
+        assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
+        assertTrue(
+                events.stream().noneMatch(RunEvent.StepActing.class::isInstance),
+                "the kit brought back the key that everything was sealed with");
+    }
+}

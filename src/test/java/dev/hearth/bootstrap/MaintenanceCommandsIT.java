@@ -1,0 +1,576 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.manifest.KubeVipSettings;
+import dev.hearth.simulator.fault.SimulatedFault;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the commands for an existing cluster, with the real steps on the simulated homelab. */
+@Timeout(180)
+class MaintenanceCommandsIT extends AbstractCommandTest {
+    @Test
+    void removesServerCompletelyAndRejectsSecondRemoval() throws Exception {
+        build(3, "control-plane");
+        Files.writeString(
+                Path.of(plan),
+                "# the rack in the cellar\n" + Files.readString(Path.of(plan))
+                        + "accepted: [node2/os.virt, node3/os.virt]\n");
+        workbench.clusters().save(workbench.planFiles().read(Path.of(plan)).draft());
+
+        assertEquals(ExitCodes.FINDINGS, run("remove-node", plan, "node3", "--confirm", "node3"), err::toString);
+        assertTrue(err.toString().contains("bears fewer failures"), err::toString);
+        assertEquals(3, nodeNames().size());
+
+        assertEquals(
+                ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::output);
+        assertEquals(List.of("node1", "node2"), nodeNames());
+        assertEquals("", leftovers("192.168.5.13"));
+        assertFalse(secretExists("node3.node-password.k3s"), "the next machine of that name would be refused");
+        assertTrue(secretExists("node2.node-password.k3s"));
+        String written = Files.readString(Path.of(plan));
+        assertFalse(written.contains("node3"), written);
+        assertTrue(written.contains("# the rack in the cellar"), written);
+        assertEquals(
+                java.util.Set.of("node2/os.virt"),
+                workbench.planFiles().read(Path.of(plan)).draft().accepted());
+        assertEquals(
+                java.util.Set.of("node2/os.virt"),
+                workbench.clusters().load("practice").accepted());
+
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
+                this::output);
+        assertTrue(err.toString().contains("no node of this name"), err::toString);
+    }
+
+    @Test
+    void staysHealthyAfterRemovingFirstServerHoldingVip() throws Exception {
+        build(3, "control-plane");
+        assertEquals("node1", vipHolder());
+        assertEquals(
+                ExitCodes.OK, run("remove-node", plan, "node1", "--confirm", "node1", "--accept-quorum"), this::output);
+        assertEquals(List.of("node2", "node3"), nodeNames());
+        assertFalse(vipHolder().equals("node1"));
+        assertEquals("", leftovers("192.168.5.11"));
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    @Test
+    void removesOneOfTwoServersButNotTheLast() throws Exception {
+        build(2, "control-plane");
+        assertEquals(
+                ExitCodes.OK, run("remove-node", plan, "node1", "--confirm", "node1", "--accept-quorum"), this::output);
+        assertEquals(List.of("node2"), nodeNames());
+        assertEquals("", leftovers("192.168.5.11"));
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("remove-node", plan, "node2", "--confirm", "node2", "--accept-quorum"),
+                this::output);
+        assertTrue(err.toString().contains("last server"), err::toString);
+        assertEquals(List.of("node2"), nodeNames());
+    }
+
+    @Test
+    void removesDeadServerButRefusesRemovalThatLosesQuorum() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().setPower("node2", false);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
+                this::output);
+        assertTrue(err.toString().contains("The cluster would stop without node3"), err::toString);
+        assertEquals(3, nodeNames().size());
+        assertEquals(ExitCodes.OK, run("remove-node", plan, "node2", "--confirm", "node2"), this::output);
+        assertEquals(List.of("node1", "node3"), nodeNames());
+        assertTrue(out.toString().contains("not reachable"), this::output);
+    }
+
+    @Test
+    void uncordonsNodeAfterAbortedRemoval() throws Exception {
+        build(3, "control-plane");
+        api().objects().cordon("node3");
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("removal that did not end: node3"), this::output);
+        assertTrue(api().nodes().stream().noneMatch(KubernetesNode::isLeaving));
+    }
+
+    @Test
+    void completesConsecutiveRemovalsWhileServerIsOffline() throws Exception {
+        build(3, "control-plane");
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
+                this::output);
+        workbench.homelab().setPower("node4", false);
+        assertEquals(
+                ExitCodes.FAILED,
+                run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
+                this::output);
+        assertTrue(
+                err.toString().contains("192.168.5.14 does not answer")
+                        && out.toString().contains("node3 has left the cluster and the plan"),
+                this::output);
+        assertFalse(Files.readString(Path.of(plan)).contains("node3"));
+        assertEquals(ExitCodes.OK, run("remove-node", plan, "node4", "--confirm", "node4"), this::output);
+        assertEquals(List.of("node1", "node2"), nodeNames());
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+    }
+
+    @Test
+    void removalIgnoresAgentThatWasAlreadyOffline() throws Exception {
+        List<dev.hearth.domain.cluster.ClusterDraft.Node> nodes =
+                new java.util.ArrayList<>(workbench.initialDraft().nodes());
+        nodes.add(new dev.hearth.domain.cluster.ClusterDraft.Node(
+                "node4", "192.168.5.14", "", "agent", "", dev.hearth.domain.cluster.ClusterDraft.Ssh.empty()));
+        build(nodes, "control-plane");
+        workbench.homelab().setPower("node4", false);
+        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(70));
+        assertEquals(
+                ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::output);
+        assertTrue(out.toString().contains("away as before: node4"), this::output);
+    }
+
+    @Test
+    void restoresAutomaticRestartAfterAbortedServerRemoval() throws Exception {
+        build(2, "control-plane");
+        var shell = new dev.hearth.node.NodeClient("node2", workbench.hosts().connect(node(2).access()));
+        shell.runChecked(dev.hearth.node.NodeCommands.disableRestart(dev.hearth.node.K3sPaths.SERVER_UNIT));
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        api().objects().delete(new dev.hearth.domain.kubernetes.ObjectRef("v1", "Node", "", "node2"));
+        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        assertEquals(List.of("node1", "node2"), nodeNames(), "k3s ended, and systemd started it again");
+    }
+
+    @Test
+    void changesNothingWithoutMatchingConfirmation() throws Exception {
+        build(3, "control-plane");
+        for (String[] args : List.of(
+                new String[] {"remove-node", plan, "node3"},
+                new String[] {"remove-node", plan, "node3", "--confirm", "node2"},
+                new String[] {"remove-node", plan, "node9", "--confirm", "node9"},
+                new String[] {"uninstall", plan},
+                new String[] {"uninstall", plan, "--confirm", "node1"})) {
+            assertEquals(ExitCodes.FINDINGS, run(args), this::output);
+        }
+        assertEquals(
+                ExitCodes.CHANGES, run("remove-node", plan, "node3", "--dry-run", "--accept-quorum"), this::output);
+        assertEquals(ExitCodes.CHANGES, run("uninstall", plan, "--dry-run"), this::output);
+        assertTrue(out.toString().contains("Remove interface flannel.1 (node3)"), this::output);
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+    }
+
+    @Test
+    void uninstallCleansReachableNodesAndOfflineNodeOnRetry() throws Exception {
+        build(3, "control-plane");
+        workbench.clusters().save(workbench.initialDraft());
+        workbench.clusters().markBuilt("practice", java.time.Instant.EPOCH);
+        Path userKubeconfig = workbench.kubeconfigs().defaultFile();
+        Secret kubeconfig = workbench.kubeconfigs().load(workbench.kubeconfig("practice"));
+        workbench.kubeconfigs().merge(userKubeconfig, "practice", kubeconfig);
+        workbench.homelab().setPower("node2", false);
+        assertEquals(ExitCodes.FAILED, run("uninstall", plan, "--confirm", "practice"), this::output);
+        assertTrue(err.toString().contains("192.168.5.12"), err::toString);
+        assertEquals("", leftovers("192.168.5.11"));
+        assertEquals("", leftovers("192.168.5.13"));
+        assertTrue(workbench.clusters().list().getFirst().builtAt().isPresent(), "a node has it still");
+        workbench.homelab().setPower("node2", true);
+        awaitSsh("192.168.5.12");
+        assertEquals(ExitCodes.OK, run("uninstall", plan, "--confirm", "practice"), this::output);
+        assertTrue(workbench.clusters().list().getFirst().builtAt().isEmpty(), "the welcome page would call it built");
+        assertTrue(out.toString().contains("kubectl config delete-context practice"), this::output);
+        assertTrue(workbench.kubeconfigs().contains(userKubeconfig, "practice", kubeconfig), "it is not Hearth's file");
+        assertEquals(
+                dev.hearth.domain.problem.ProblemCode.KUBECONFIG_UNREADABLE,
+                org.junit.jupiter.api.Assertions.assertThrows(
+                                dev.hearth.domain.problem.ProblemException.class,
+                                () -> workbench.kubeconfigs().load(workbench.kubeconfig("practice")))
+                        .problem()
+                        .code());
+        assertEquals("", leftovers("192.168.5.12"));
+        assertEquals(ExitCodes.OK, run("uninstall", plan, "--confirm", "practice"), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+        build(3, "control-plane");
+    }
+
+    @Test
+    void drillMovesVipAndMeasuresDowntime() throws Exception {
+        build(3, "control-plane");
+        String before = vipHolder();
+        assertEquals(ExitCodes.OK, run("drill", plan), this::output);
+        Matcher measured = Pattern.compile(before + " -> (node\\d), API silent (\\d+\\.\\d) s")
+                .matcher(out.toString());
+        assertTrue(measured.find(), this::output);
+        assertEquals(vipHolder(), measured.group(1));
+        assertTrue(Double.parseDouble(measured.group(2)) < 30, measured.group());
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+    }
+
+    /** Kubernetes reports the node as Ready for almost a minute after it goes offline. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 70})
+    void drillFailsWhileServerIsOffline(int seconds) throws Exception {
+        build(3, "control-plane");
+        String before = vipHolder();
+        workbench.homelab().setPower("node3", false);
+        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(seconds));
+        assertEquals(ExitCodes.FAILED, run("drill", plan, "--json"), this::output);
+        assertTrue(output().contains("drill-not-whole"), this::output);
+        assertFalse(output().contains("delete Pod"), this::output);
+        assertEquals(before, vipHolder());
+    }
+
+    /** With one of two servers dead, waiting cannot restore quorum. */
+    @Test
+    void reportsLostQuorum() throws Exception {
+        build(2, "control-plane");
+        Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node2/ssh]\n");
+        workbench.homelab().setPower("node2", false);
+        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        assertEquals(ExitCodes.FAILED, run("repair", plan), this::output);
+        assertFalse(out.toString().contains("Nothing had drifted."), this::output);
+        for (String[] args : List.of(
+                new String[] {"repair", plan, "--json"},
+                new String[] {"remove-node", plan, "node2", "--confirm", "node2", "--json"},
+                new String[] {"upgrade", plan, "--json"})) {
+            assertEquals(ExitCodes.FAILED, run(args), this::output);
+            assertTrue(output().contains("quorum-lost"), this::output);
+        }
+        workbench.homelab().reinstall("node2");
+        workbench.homelab().setPower("node1", false);
+        List.of("node1", "node2").forEach(node -> workbench.homelab().setPower(node, true));
+        awaitSsh("192.168.5.12");
+        assertEquals(ExitCodes.FAILED, run("repair", plan, "--json", "--host-key", hostKeyOption(2)), this::output);
+        assertTrue(
+                output().contains("quorum-lost"),
+                "k3s that is started anew waits for the other for ever, and a new disk votes for nobody: " + output());
+    }
+
+    @Test
+    void changingRoleRequiresRemovingAndAddingNode() throws Exception {
+        build(3, "control-plane");
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
+                this::output);
+        ClusterDraft built = workbench.planFiles().read(Path.of(plan)).draft();
+        var shell = new dev.hearth.node.NodeClient("node4", workbench.hosts().connect(node(4).access()));
+        String config = shell.readFile(dev.hearth.node.K3sPaths.CONFIG).orElseThrow();
+        ClusterDraft.Node server = built.nodes().get(3);
+        for (ClusterDraft.Node other : List.of(
+                new ClusterDraft.Node("node4", server.host(), "", "agent", "", ClusterDraft.Ssh.empty()),
+                new ClusterDraft.Node("node5", server.host(), "", "", "", ClusterDraft.Ssh.empty()))) {
+            workbench
+                    .planFiles()
+                    .write(
+                            built.withNodes(Stream.concat(built.nodes().stream().limit(3), Stream.of(other))
+                                    .toList()),
+                            Path.of(plan));
+            for (String command : List.of("apply", "repair")) {
+                assertEquals(ExitCodes.FINDINGS, run(command, plan), this::output);
+            }
+            assertEquals(config, shell.readFile(dev.hearth.node.K3sPaths.CONFIG).orElseThrow());
+        }
+        workbench.planFiles().write(built, Path.of(plan));
+        assertEquals(
+                ExitCodes.OK, run("remove-node", plan, "node4", "--confirm", "node4", "--accept-quorum"), this::output);
+        api().apply(KubeVipManifests.manifests(
+                        Ipv4.of("192.168.5.200"),
+                        "eth9",
+                        new Releases.KubeVip("v1", "kube-vip"),
+                        KubeVipSettings.DEFAULT)
+                .getLast());
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--role", "agent"),
+                this::output);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "New settings for DaemonSet kube-system/kube-vip-ds: its pods start anew on all nodes"),
+                this::output);
+        assertEquals(
+                3, api().nodes().stream().filter(KubernetesNode::isEtcdVoter).count());
+        assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
+    }
+
+    @Test
+    void statusReflectsNumberOfOfflineServers() throws Exception {
+        build(3, "platform");
+        workbench.clusters().markBuilt("practice", java.time.Instant.EPOCH);
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+        assertEquals(ClusterHealth.Level.HEALTHY, storedHealthLevel());
+        assertTrue(
+                out.toString().startsWith("The API answers at"),
+                "what works is said before the steps are looked at: " + output());
+        assertTrue(out.toString().contains("3 of 3 servers vote, 1 more may fail."), this::output);
+        assertFalse(
+                out.toString().contains("node3/join-server"), "a step that is as planned is only counted: " + output());
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .anyMatch(line ->
+                                line.matches("Traefik +(\\d+) of \\1 steps as planned, 1 of 1 workloads ready")),
+                this::output);
+        workbench.homelab().setPower("node3", false);
+        assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
+        assertTrue(out.toString().contains("2 of 3 servers vote, 0 more may fail."), this::output);
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .anyMatch(line -> line.matches(".*node3/join-server +unreachable +node3/connect")),
+                this::output);
+        assertEquals("", err.toString(), "a node that is off is no error");
+        assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps", "--json"), this::output);
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .toList()
+                        .getLast()
+                        .contains(
+                                "\"event\":\"health\",\"level\":\"degraded\",\"api\":true,\"pages\":true,\"servers\":3,\"voting\":2,\"may-fail\":0"),
+                this::output);
+        workbench.homelab().setPower("node2", false);
+        assertEquals(ExitCodes.BROKEN, run("status", plan, "--steps"), this::output);
+        assertTrue(out.toString().contains("0 of 3 servers answer, 2 are needed"), this::output);
+        assertEquals(ClusterHealth.Level.BROKEN, storedHealthLevel());
+    }
+
+    /** Returns the health level shown in the cluster list. */
+    private ClusterHealth.Level storedHealthLevel() throws Exception {
+        return workbench
+                .clusters()
+                .list()
+                .getFirst()
+                .lastHealthCheck()
+                .orElseThrow()
+                .level();
+    }
+
+    @Test
+    void reportsDriftAsDegradedWhileApiIsReachable() throws Exception {
+        build(3, "control-plane");
+        introduceDrift();
+        assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
+        assertTrue(out.toString().contains("3 of 3 servers vote, 1 more may fail."), this::output);
+    }
+
+    @Test
+    void refusesDrillWithSingleServer() throws Exception {
+        build(1, "control-plane");
+        assertEquals(ExitCodes.FINDINGS, run("drill", plan), this::output);
+    }
+
+    @Test
+    void addsNodeWithoutChangingExistingNodes() throws Exception {
+        build(3, "control-plane");
+        assertEquals(
+                ExitCodes.FAILED, run("add-node", plan, "--name", "node4", "--host", "192.168.5.14"), this::output);
+        assertTrue(
+                err.toString().contains("--accept-new-host-keys")
+                        && !err.toString().contains("Press"),
+                this::output);
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
+                this::output);
+        assertTrue(
+                out.toString().contains("0 changes on node1, node2, node3.")
+                        && !out.toString().contains("anew on all nodes"),
+                this::output);
+        assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
+        assertEquals(
+                4, workbench.planFiles().read(Path.of(plan)).draft().nodes().size());
+        assertEquals(ExitCodes.OK, run("add-node", plan, "--name", "node4", "--host", "192.168.5.14"), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--json"),
+                this::output);
+        assertEquals(
+                List.of(),
+                out.toString().lines().filter(line -> !line.startsWith("{")).toList(),
+                "sentences among the events");
+        assertTrue(err.toString().contains("0 changes on node1, node2, node3."), this::output);
+    }
+
+    @Test
+    void findingsOnExistingNodesDoNotBlockJoin() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
+                this::output);
+        assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
+    }
+
+    @Test
+    void everyCommandSupportsAcceptNewHostKeys() throws Exception {
+        ClusterDraft draft = workbench.initialDraft();
+        workbench
+                .planFiles()
+                .write(
+                        draft.withPlatform(draft.platform()
+                                .withGit(new ClusterDraft.Git("", "git@git.home:home.git", "", "", "", ""))),
+                        Path.of(plan));
+        assertEquals(ExitCodes.FAILED, run("copies", plan), this::output);
+        assertTrue(
+                err.toString().contains("The Git host is new to Hearth")
+                        && err.toString().contains("--accept-new-host-keys"),
+                this::output);
+        assertEquals(ExitCodes.CHANGES, run("copies", plan, "--accept-new-host-keys"), this::output);
+        assertEquals(ExitCodes.CHANGES, run("copies", plan), this::output);
+        for (String command : List.of(
+                "plan",
+                "apply",
+                "repair",
+                "status",
+                "drill",
+                "upgrade",
+                "uninstall",
+                "snapshot list",
+                "snapshot take")) {
+            assertPlanUnreadable(
+                    Stream.of(command.split(" "), new String[] {plan + ".none", "--accept-new-host-keys", "--json"})
+                            .flatMap(Stream::of)
+                            .toArray(String[]::new));
+        }
+        assertPlanUnreadable("kit", "check", "kit.age", plan + ".none", "--accept-new-host-keys", "--json");
+        assertPlanUnreadable("remove-node", plan + ".none", "node1", "--accept-new-host-keys", "--json");
+    }
+
+    @Test
+    void skipsGitHostKeyForCommandsThatDoNotUseGit() throws Exception {
+        build(1, "control-plane");
+        ClusterDraft draft = workbench.planFiles().read(Path.of(plan)).draft();
+        workbench
+                .planFiles()
+                .write(
+                        draft.withPlatform(workbench
+                                .initialDraft()
+                                .platform()
+                                .withGit(new ClusterDraft.Git("", "git@git.home:home.git", "", "", "", ""))),
+                        Path.of(plan));
+        assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
+        assertEquals(ExitCodes.FAILED, run("plan", plan), this::output);
+        assertTrue(err.toString().contains("The Git host is new to Hearth"), this::output);
+    }
+
+    /** Asserts a usage error, so that a scheduled job cannot mistake the exit code for a result of the command. */
+    private void assertPlanUnreadable(String... args) {
+        assertEquals(ExitCodes.USAGE, run(args), this::output);
+        assertTrue(out.toString().contains("plan-file-unreadable"), this::output);
+    }
+
+    @Test
+    void storesKeyOptionAsAbsolutePath() throws Exception {
+        build(1, "control-plane");
+        String[] addNodeArgs = {
+            "add-node",
+            plan,
+            "--name",
+            "node2",
+            "--host",
+            "192.168.5.12",
+            "--login",
+            "key",
+            "--key",
+            "keys/../id_lab",
+            "--accept-new-host-keys"
+        };
+        assertEquals(ExitCodes.OK, run(addNodeArgs), this::output);
+        assertEquals(
+                Path.of("id_lab").toAbsolutePath().toString(),
+                workbench
+                        .planFiles()
+                        .read(Path.of(plan))
+                        .draft()
+                        .nodes()
+                        .getLast()
+                        .ssh()
+                        .key());
+        assertEquals(ExitCodes.OK, run(addNodeArgs), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    @Test
+    void doesNotWriteInvalidNodeToPlan() throws Exception {
+        build(1, "control-plane");
+        String before = Files.readString(Path.of(plan));
+        assertEquals(ExitCodes.USAGE, run("add-node", plan, "--name", "node1", "--host", "192.168.5.14"), this::output);
+        assertEquals(ExitCodes.USAGE, run("add-node", plan, "--name", "node2", "--host", "192.168.5.11"), this::output);
+        assertEquals(
+                ExitCodes.USAGE,
+                run("add-node", plan, "--name", "node2", "--host", "192.168.5.12", "--role", "queen"),
+                this::output);
+        assertEquals(before, Files.readString(Path.of(plan)));
+    }
+
+    @Test
+    void refusesToAddExistingMemberUnderAnotherName() throws Exception {
+        build(3, "control-plane");
+        String before = Files.readString(Path.of(plan));
+        assertEquals(
+                ExitCodes.OK,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
+                this::output);
+        Files.writeString(Path.of(plan), before);
+        assertEquals(
+                ExitCodes.FINDINGS, run("add-node", plan, "--name", "node5", "--host", "192.168.5.14"), this::output);
+        assertTrue(err.toString().contains("In the cluster: node4 192.168.5.14"), this::output);
+        assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
+        assertFalse(output().contains("changes on node1"), "it is not even looked further");
+    }
+
+    @Test
+    void addNodeRefusesToRepairDrift() throws Exception {
+        build(3, "control-plane");
+        introduceDrift();
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
+                this::output);
+        assertEquals(List.of("node1", "node2", "node3"), nodeNames());
+    }
+
+    private void introduceDrift() throws Exception {
+        var access = workbench
+                .check(workbench.initialDraft())
+                .spec()
+                .nodes()
+                .getFirst()
+                .access();
+        workbench
+                .hosts()
+                .connect(access)
+                .run(dev.hearth.node.NodeCommands.writeFile(
+                        "/etc/rancher/k3s/config.yaml",
+                        "0600",
+                        Secret.of("# hearth-cluster: practice\nnode-name: \"node1\"\n")));
+    }
+}

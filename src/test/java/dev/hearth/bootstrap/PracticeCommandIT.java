@@ -1,0 +1,213 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.cli.HearthCommand;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.ui.Workbench;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.lang.reflect.Proxy;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests the commands on the simulated homelab. */
+class PracticeCommandIT {
+    private final StringWriter out = new StringWriter();
+    private final StringWriter err = new StringWriter();
+    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+
+    @AfterEach
+    void closeWorkbench() {
+        workbench.close();
+    }
+
+    @BeforeAll
+    static void useEnglish() {
+        Locale.setDefault(Locale.ENGLISH);
+    }
+
+    @Test
+    void practiceBuildSucceeds() throws Exception {
+        assertEquals(ExitCodes.OK, run("practice", "--headless"), err::toString);
+        assertTrue(out.toString().contains("3 Ready, 3 voters"), out::toString);
+        List<JournalEntry> journal = workbench.history(workbench.initialDraft().name());
+        assertTrue(
+                journal.getFirst().event() instanceof RunEvent.RunStarted
+                        && journal.getLast().event() instanceof RunEvent.RunEnded,
+                "its proofs can be told when it is opened again");
+        assertEquals(List.of(), workbench.history("another"));
+    }
+
+    @Test
+    void printsEventsAsJsonLines() {
+        assertEquals(ExitCodes.OK, run("practice", "--headless", "--json"), err::toString);
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .filter(line -> line.startsWith("{"))
+                        .anyMatch(line -> line.contains("\"event\":\"run-ended\"")),
+                out::toString);
+    }
+
+    @Test
+    void detectsVipConflictBeforeAnyChange() {
+        workbench.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
+        assertEquals(ExitCodes.FINDINGS, run("practice", "--headless"));
+        assertTrue(err.toString().contains("Somebody already has the shared address"), err::toString);
+    }
+
+    @Test
+    void dryRunListsChangesWithoutApplyingThem(@TempDir Path folder) throws Exception {
+        Path plan = writePlan(folder);
+        assertEquals(
+                ExitCodes.CHANGES,
+                run("plan", plan.toString(), "--secrets", secretsFile(folder), "--accept-new-host-keys"),
+                err::toString);
+        assertTrue(out.toString().contains("Upload /usr/local/bin/k3s (node3)"), out::toString);
+        long listed = out.toString()
+                .lines()
+                .filter(line -> line.startsWith("            "))
+                .count();
+        assertTrue(listed > 20 && out.toString().contains(": " + listed + " changes to make,"), out::toString);
+        assertFalse(out.toString().contains("Ready:"), "nothing is ready yet");
+        assertEquals(ExitCodes.BROKEN, run("status", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
+        assertTrue(out.toString().contains("0 of 3 servers answer"), out::toString);
+        assertEquals(
+                ExitCodes.BROKEN,
+                run("status", plan.toString(), "--steps", "--secrets", secretsFile(folder)),
+                err::toString);
+    }
+
+    @Test
+    void secondApplyChangesNothing(@TempDir Path folder) throws Exception {
+        Path plan = writePlan(folder);
+        assertEquals(
+                ExitCodes.OK,
+                run("apply", plan.toString(), "--secrets", secretsFile(folder), "--accept-new-host-keys"),
+                err::toString);
+        out.getBuffer().setLength(0);
+        assertEquals(ExitCodes.OK, run("apply", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
+        assertTrue(out.toString().contains("Ready: 0 changes"), out::toString);
+        assertFalse(out.toString().contains("checks:"), "no node is checked for changes that are not made");
+        assertEquals(ExitCodes.OK, run("plan", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
+        assertTrue(out.toString().contains(": 0 changes to make,"), out::toString);
+        assertEquals(
+                ExitCodes.OK,
+                run("status", plan.toString(), "--steps", "--secrets", secretsFile(folder)),
+                err::toString);
+    }
+
+    @Test
+    void reportsLetsEncryptUsageBeforeAndAfterIssuance(@TempDir Path folder) throws Exception {
+        Path plan = folder.resolve("acme.hearth.yaml");
+        ClusterDraft first = workbench.initialDraft();
+        workbench
+                .planFiles()
+                .write(
+                        first.withPlatform(first.platform()
+                                .withCertificates(new ClusterDraft.Certificates(
+                                        "home.example.com",
+                                        "",
+                                        "route53",
+                                        new ClusterDraft.Route53("AKIAIOSFODNN7EXAMPLE", "", ""),
+                                        ClusterDraft.Rfc2136.empty()))),
+                        plan);
+        Path secrets = Path.of(secretsFile(folder));
+        Files.writeString(secrets, Files.readString(secrets) + "dns/credential: practice-credential\n");
+        assertEquals(
+                ExitCodes.CHANGES,
+                run("plan", plan.toString(), "--secrets", secrets.toString(), "--accept-new-host-keys"),
+                err::toString);
+        assertTrue(
+                out.toString().contains("1 certificate for the set home.example.com, *.home.example.com"),
+                out::toString);
+        assertTrue(out.toString().contains("5 of this exact set in 7 days"), out::toString);
+        assertEquals(ExitCodes.OK, run("apply", plan.toString(), "--secrets", secrets.toString()), err::toString);
+        out.getBuffer().setLength(0);
+        assertEquals(ExitCodes.OK, run("plan", plan.toString(), "--secrets", secrets.toString()), err::toString);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "Let's Encrypt is not asked, the one that stands is kept (Certificate traefik/wildcard"),
+                out::toString);
+    }
+
+    @Test
+    void failsOnUnacceptedHostKeys(@TempDir Path folder) throws Exception {
+        assertEquals(ExitCodes.FAILED, run("apply", writePlan(folder).toString(), "--secrets", secretsFile(folder)));
+        assertTrue(err.toString().contains("SHA256:"), err::toString);
+    }
+
+    @Test
+    void rejectsPlanFileWithUnknownKeys(@TempDir Path folder) throws Exception {
+        Path plan = writePlan(folder);
+        Files.writeString(plan, Files.readString(plan) + "surprise: 1\n");
+        assertEquals(
+                ExitCodes.USAGE,
+                run("apply", plan.toString(), "--secrets", secretsFile(folder), "--accept-new-host-keys"));
+        assertTrue(err.toString().contains("surprise"), err::toString);
+    }
+
+    @Test
+    void returnsUsageErrorForInvalidCommand() {
+        assertEquals(ExitCodes.USAGE, run("aply"));
+        assertEquals(ExitCodes.USAGE, run("apply"));
+        assertTrue(err.toString().contains("Usage: hearth apply "), err::toString);
+    }
+
+    @Test
+    void printsHelpForOneCommandOrAll() {
+        assertEquals(ExitCodes.OK, run("status", "--help"));
+        assertTrue(out.toString().startsWith("Usage: hearth status "), out::toString);
+        out.getBuffer().setLength(0);
+        assertEquals(ExitCodes.OK, run("--help"));
+        for (String command : List.of("apply", "status", "kit", "snapshot", "uninstall")) {
+            assertTrue(out.toString().contains("  " + command + " "), command);
+        }
+    }
+
+    private Path writePlan(Path folder) throws Exception {
+        Path plan = folder.resolve("practice.hearth.yaml");
+        workbench.planFiles().write(workbench.initialDraft(), plan);
+        return plan;
+    }
+
+    private static String secretsFile(Path folder) throws Exception {
+        Path file = folder.resolve("secrets.yaml");
+        if (!Files.exists(file)) {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, "ssh-password: practice\nsudo-password: practice\n");
+        }
+        return file.toString();
+    }
+
+    private int run(String... args) {
+        // A command closes its workbench, but here the homelab must outlive several commands.
+        Workbench shared = (Workbench) Proxy.newProxyInstance(
+                Workbench.class.getClassLoader(),
+                new Class<?>[] {Workbench.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("close") ? null : method.invoke(workbench, arguments));
+        return new HearthCommand(() -> shared, () -> shared, practice -> 0)
+                .createCommandLine(args)
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(err, true))
+                .execute(args);
+    }
+}

@@ -1,0 +1,237 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.SecretRetentionPolicy;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.manifest.SealedSecretsManifests;
+import dev.hearth.sealing.SealingKeyFixtures;
+import dev.hearth.ui.Workbench;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests, on the simulated homelab, the check of whether a recovery kit can restore the cluster. */
+@Timeout(180)
+class RecoveryKitCheckIT extends AbstractCommandTest {
+    @Test
+    void comparesRecoveryKitWithCluster() throws Exception {
+        build(3, "platform");
+        Path kit = Path.of(workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec()
+                .platform()
+                .recovery()
+                .file());
+        Secret passphrase =
+                workbench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
+        assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
+        assertTrue(out.toString().contains("1/1 sealing keys open a test value"), this::output);
+
+        assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan, "--json"), this::output);
+        assertTrue(out.toString().contains("\"mode\":\"dry-run\""), "it goes on beside a run");
+
+        Map<String, Secret> files =
+                workbench.recoveryKits().readFiles(kit, passphrase).orElseThrow();
+        Map<String, Secret> older = new TreeMap<>(files);
+        older.remove("sealing-keys.yaml");
+        workbench.recoveryKits().write(folder.resolve("older.age"), passphrase, older);
+        assertEquals(
+                ExitCodes.CHANGES,
+                run("kit", "check", folder.resolve("older.age").toString(), plan),
+                this::output);
+        assertTrue(err.toString().contains("sealing keys 0/1"), err::toString);
+
+        Path draft = Files.copy(
+                Path.of(plan), workbench.clusters().folder("practice").resolve("draft.yaml"));
+        String currentPlan = Files.readString(draft);
+        Map<String, Integer> plans = Map.of(
+                currentPlan + "accepted: [node1/res.mem]\n",
+                ExitCodes.OK,
+                currentPlan.replace("192.168.5.13", "192.168.5.14"),
+                ExitCodes.CHANGES,
+                "[",
+                ExitCodes.CHANGES);
+        for (Map.Entry<String, Integer> each : plans.entrySet()) {
+            older.putAll(files);
+            older.put("plan.yaml", Secret.of(each.getKey()));
+            workbench.recoveryKits().write(folder.resolve("older.age"), passphrase, older);
+            assertEquals(
+                    each.getValue(),
+                    run("kit", "check", folder.resolve("older.age").toString(), plan),
+                    this::output);
+            assertEquals(
+                    each.getValue() == ExitCodes.CHANGES,
+                    err.toString().contains("has older: plan.yaml"),
+                    err::toString);
+        }
+        Files.delete(draft);
+
+        Map<String, Secret> otherClusterFiles = new TreeMap<>(files);
+        otherClusterFiles.put("server-token", Secret.of("K10" + "ab".repeat(32) + "::server:x"));
+        workbench.recoveryKits().write(folder.resolve("others.age"), passphrase, otherClusterFiles);
+        assertEquals(
+                ExitCodes.FAILED,
+                run("kit", "check", folder.resolve("others.age").toString(), plan),
+                this::output);
+        assertTrue(err.toString().contains("belongs to another cluster"), err::toString);
+
+        workbench.recoveryKits().write(folder.resolve("locked.age"), Secret.of("another"), files);
+        assertEquals(
+                ExitCodes.FAILED,
+                run("kit", "check", folder.resolve("locked.age").toString(), plan),
+                this::output);
+        assertTrue(err.toString().contains("passphrase does not open"), err::toString);
+        assertEquals(
+                ExitCodes.FAILED, run("kit", "check", folder.resolve("none.age").toString(), plan), this::output);
+
+        workbench.secrets().put(SecretRef.checkPassphrase(), Secret.of("another"));
+        ClusterSpec spec = Objects.requireNonNull(workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec());
+        Workbench.PreparedPlan check = workbench
+                .operations()
+                .verifyRecoveryKit(spec, folder.resolve("locked.age"), SecretRef.checkPassphrase());
+        assertEquals(
+                RunEvent.Outcome.READY,
+                workbench
+                        .start(check, check.operation().mode(), entry -> {}, line -> {})
+                        .await(),
+                "the window hands over what was typed for this check alone");
+
+        workbench.homelab().setPower("node3", false);
+        assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
+        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
+        assertEquals(ExitCodes.FINDINGS, run("kit", "check", kit.toString(), plan), this::output);
+        workbench.secrets().put(SecretRef.recoveryPassphrase(), passphrase);
+        for (String server : List.of("node1", "node2")) {
+            workbench.homelab().setPower(server, false);
+        }
+        assertEquals(ExitCodes.FINDINGS, run("kit", "check", kit.toString(), plan), this::output);
+    }
+
+    @Test
+    void newSealingKeyRewritesKitAndMakesOldCopyStale() throws Exception {
+        build(3, "platform");
+        Path kit = Path.of(workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec()
+                .platform()
+                .recovery()
+                .file());
+        Secret passphrase =
+                workbench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
+        workbench
+                .recoveryKits()
+                .write(
+                        folder.resolve("copy.age"),
+                        passphrase,
+                        workbench.recoveryKits().readFiles(kit, passphrase).orElseThrow());
+        assertEquals(ExitCodes.CHANGES, run("repair", plan, "--new-sealing-key", "--dry-run"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan, "--new-sealing-key"), this::output);
+        assertTrue(
+                out.toString().contains("Repaired: cluster/sealing-key (another key is asked for)")
+                        && out.toString().contains("Replace your copies of the kit"),
+                this::output);
+        assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
+        assertTrue(out.toString().contains("2/2 sealing keys open a test value"), this::output);
+        assertEquals(
+                ExitCodes.CHANGES,
+                run("kit", "check", folder.resolve("copy.age").toString(), plan),
+                this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+    }
+
+    /**
+     * The kit is rewritten with the new plan after the nodes have joined, so anything that would fail then must be
+     * rejected first.
+     */
+    @Test
+    void requiresKitPassphraseBeforeAddingNodes() throws Exception {
+        build(2, "platform");
+        String before = Files.readString(Path.of(plan));
+        ClusterDraft three = workbench
+                .initialDraft()
+                .withNodes(workbench.initialDraft().nodes().subList(0, 3));
+        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("add-node", plan, "--name", "node3", "--host", "192.168.5.13", "--accept-new-host-keys"),
+                this::output);
+        assertTrue(err.toString().contains("The passphrase of the recovery kit is missing"), this::output);
+        assertEquals(before, Files.readString(Path.of(plan)));
+        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
+        workbench.planFiles().write(three, Path.of(plan));
+        assertEquals(ExitCodes.FINDINGS, run("apply", plan), this::output);
+        assertTrue(err.toString().contains("The passphrase does not open the recovery kit"), this::output);
+        assertEquals(List.of("node1", "node2"), nodeNames());
+    }
+
+    /** By the time the kit's step opens it, the other steps would have changed every node. */
+    @Test
+    void refusesChangesWhenKitCannotBeRewritten() throws Exception {
+        build(2, "platform");
+        ClusterDraft built = workbench.planFiles().read(Path.of(plan)).draft();
+        Path kit = Path.of(workbench.check(built).spec().platform().recovery().file());
+        Secret passphrase =
+                workbench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
+        workbench.keychain().store("practice", SecretRetentionPolicy.selectForStorage(Map.of(), built));
+        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
+        assertEquals(ExitCodes.FINDINGS, run("apply", plan), "nothing is to be done, and it would be kept");
+        assertEquals(Optional.empty(), storedPassphrase());
+
+        workbench
+                .planFiles()
+                .write(
+                        built.withAdvanced(built.advanced()
+                                .withRegistries(
+                                        new TreeMap<>(Map.of("docker.io", List.of("https://mirror.example.com"))))),
+                        Path.of(plan));
+        for (String command : List.of("apply", "repair")) {
+            assertEquals(ExitCodes.FINDINGS, run(command, plan), this::output);
+            assertTrue(err.toString().contains("The passphrase does not open the recovery kit"), this::output);
+        }
+        workbench.secrets().put(SecretRef.recoveryPassphrase(), passphrase);
+        Map<String, Secret> files =
+                workbench.recoveryKits().readFiles(kit, passphrase).orElseThrow();
+        Map<String, Secret> otherClusterFiles = new TreeMap<>(files);
+        otherClusterFiles.put("server-token", Secret.of("K10" + "ab".repeat(32) + "::server:x"));
+        otherClusterFiles.put(
+                "sealing-keys.yaml",
+                Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
+        workbench.recoveryKits().write(kit, passphrase, otherClusterFiles);
+        assertEquals(ExitCodes.FINDINGS, run("apply", plan), this::output);
+        assertTrue(err.toString().contains("belongs to another cluster"), this::output);
+        assertEquals(built, workbench.clusters().load("practice"));
+
+        workbench.recoveryKits().write(kit, passphrase, files);
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertEquals(Optional.of(passphrase), storedPassphrase());
+    }
+
+    private Optional<Secret> storedPassphrase() throws Exception {
+        return Optional.ofNullable(
+                workbench.keychain().read("practice").orElseThrow().get(SecretRef.recoveryPassphrase()));
+    }
+
+    @Test
+    void refusesNewSealingKeyWithoutRecoveryKit() throws Exception {
+        build(1, "control-plane");
+        assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--new-sealing-key"), this::output);
+        assertTrue(err.toString().contains("This plan has no sealing keys"), this::output);
+    }
+}

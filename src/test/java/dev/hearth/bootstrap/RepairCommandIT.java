@@ -1,0 +1,301 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.node.EtcdSnapshotCommands;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.node.RegistriesFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests {@code hearth repair}. */
+@Timeout(180)
+class RepairCommandIT extends AbstractCommandTest {
+    @Test
+    void reportsAndRepairsDrift() throws Exception {
+        build(3, "control-plane");
+        shell("192.168.5.12")
+                .writeFile(K3sPaths.CONFIG, "0600", Secret.of("# hearth-cluster: practice\nnode-name: \"node2\"\n"));
+        assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(
+                out.toString().contains("Repaired: node2/config (/etc/rancher/k3s/config.yaml differs: "),
+                this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+    }
+
+    @Test
+    void restartsSingleServerWithDowntimeNoticeAndItsAgent() throws Exception {
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+        nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
+        build(nodes, "control-plane");
+        for (String host : List.of("192.168.5.11", "192.168.5.14")) {
+            NodeClient shell = shell(host);
+            String correctConfig = shell.readFile(K3sPaths.CONFIG).orElseThrow();
+            shell.writeFile(K3sPaths.CONFIG, "0600", Secret.of(correctConfig.replace("eth0", "eth1")));
+            shell.restartUnit(host.endsWith("11") ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT);
+            workbench.homelab().clock().sleep(Duration.ofSeconds(40));
+            shell.writeFile(K3sPaths.CONFIG, "0600", Secret.of(correctConfig));
+        }
+        assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
+        assertTrue(out.toString().contains("Restart k3s.service, API silent for some seconds (node1)"), this::output);
+        assertTrue(out.toString().contains("Restart k3s-agent.service (node4)"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Repaired: node1/reload (runs with another flannel-iface)"), this::output);
+        assertTrue(out.toString().contains("Repaired: node4/reload (runs with another flannel-iface)"), this::output);
+    }
+
+    /** k3s reads the mirrors only at startup. */
+    @Test
+    void removesRegistryMirrorsMissingFromPlan() throws Exception {
+        build(3, "control-plane");
+        NodeClient shell = shell("192.168.5.12");
+        shell.writeFile(
+                K3sPaths.REGISTRIES,
+                "0600",
+                RegistriesFile.render(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000")))));
+        shell.restartUnit(K3sPaths.SERVER_UNIT);
+        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertFalse(shell.readFile(K3sPaths.REGISTRIES).orElseThrow().contains("ghcr.io"));
+        assertTrue(
+                out.toString()
+                        .contains("Repaired: node2/reload (" + K3sPaths.REGISTRIES + " is newer than the process)"),
+                this::output);
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    /** k3s renews its own certificates only at startup. */
+    @Test
+    void reportsAndRenewsExpiredCertificates() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().clock().sleep(Duration.ofDays(366));
+        run("status", plan);
+        assertTrue(err.toString().contains("The certificates that k3s signed for itself have ended"), this::output);
+        for (String command : List.of("upgrade", "snapshot take", "drill")) {
+            assertNotEquals(
+                    ExitCodes.OK,
+                    run(Stream.concat(Stream.of(command.split(" ")), Stream.of(plan, "--no-diagnosis"))
+                            .toArray(String[]::new)));
+            assertTrue(err.toString().contains("The certificates that k3s signed for itself have ended"), this::output);
+        }
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Repaired: cluster/credentials (certificates ended "), this::output);
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+    }
+
+    @Test
+    void reportsAndRenewsExpiringCertificates() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().clock().sleep(Duration.ofDays(300));
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        workbench.homelab().clock().sleep(Duration.ofDays(6));
+        assertEquals(ExitCodes.DEGRADED, run("status", plan), this::output);
+        assertTrue(
+                out.toString().contains("k3s's own certificates end on 2027-11-2")
+                        && out.toString().contains("Repair renews them."),
+                this::output);
+        run("status", plan, "--json");
+        assertTrue(out.toString().contains("\"k3s-certificates-end\":\"2027-11-2"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+    }
+
+    /** The certificates are valid for weeks, so the stopped server is started first. */
+    @Test
+    void startsStoppedServerBeforeRenewingExpiringCertificates() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().clock().sleep(Duration.ofDays(300));
+        shell("192.168.5.13").runChecked(EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
+        workbench.homelab().clock().sleep(Duration.ofMinutes(2));
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Repaired: node1/reload (certificates end "), this::output);
+    }
+
+    @Test
+    void renewsExpiredCertificatesWhileServerIsOffline() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().setPower("node1", false);
+        workbench.homelab().clock().sleep(Duration.ofDays(366));
+        Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node1/ssh]\n");
+        run("repair", plan);
+        String repaired = output();
+        run("status", plan);
+        assertTrue(out.toString().contains("2 of 3 servers vote"), () -> repaired + output());
+    }
+
+    @Test
+    void neverCreatesCluster() throws Exception {
+        ClusterDraft draft = workbench.initialDraft();
+        workbench.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
+        assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), this::output);
+        assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--dry-run"), this::output);
+        assertTrue(err.toString().contains("There is no cluster to repair"), err::toString);
+        for (String host : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
+            assertEquals("", leftovers(host), "nothing is written on a bare machine");
+        }
+    }
+
+    @Test
+    void replacesDeadServerWithReinstalledNode() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().setPower("node2", false);
+        workbench.homelab().reinstall("node2");
+        workbench.homelab().setPower("node2", true);
+        awaitSsh("192.168.5.12");
+        assertEquals(
+                ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), "whatever it shows is not its key");
+        assertTrue(err.toString().contains("--host-key 192.168.5.12=SHA256:..."), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", hostKeyOption(2)), this::output);
+        assertTrue(out.toString().contains("Repaired: node2/replace (machine without data, Ready="), this::output);
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(KubernetesNode::isReady)
+                        .filter(KubernetesNode::isEtcdVoter)
+                        .count());
+        assertTrue(secretExists("node2.node-password.k3s"));
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    /** k3s starts at boot and is rejected as a duplicate of itself. */
+    @Test
+    void rejoinsServerWithEmptyDiskAndListsLostVolumes() throws Exception {
+        build(3, "control-plane");
+        api().apply(YamlDocuments.toManifest(YamlDocuments.parse(
+                        "apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: pvc-1}\nspec: {capacity: {storage: 5Gi}, claimRef: {namespace: apps, name: data}, "
+                                + "nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}]}}}\n")
+                .getFirst()));
+        workbench.homelab().setPower("node2", false);
+        workbench.homelab().replaceDataDisk("node2");
+        workbench.homelab().setPower("node2", true);
+        awaitSsh("192.168.5.12");
+        workbench.homelab().clock().sleep(Duration.ofSeconds(30));
+        assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
+        assertTrue(out.toString().contains("for good: PersistentVolume apps/data 5Gi"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Repaired: node2/replace (machine without data, Ready="), this::output);
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(KubernetesNode::isReady)
+                        .filter(KubernetesNode::isEtcdVoter)
+                        .count());
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    /**
+     * This Hearth bundles a different minor version than the cluster runs, so the new node gets the cluster's version.
+     * An older patch version does not prevent a join.
+     */
+    @Test
+    void replacementJoinsWithRunningMinorVersion() throws Exception {
+        build(3, "control-plane");
+        installVersionOnAllNodes("v1.35.9+k3s1");
+        workbench.homelab().setPower("node2", false);
+        workbench.homelab().reinstall("node2");
+        workbench.homelab().setPower("node2", true);
+        awaitSsh("192.168.5.12");
+        workbench.homelab().clock().sleep(Duration.ofSeconds(70));
+        assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", hostKeyOption(2)), this::output);
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(KubernetesNode::isReady)
+                        .filter(KubernetesNode::isEtcdVoter)
+                        .filter(node -> node.kubeletVersion().equals("v1.35.9+k3s1"))
+                        .count());
+    }
+
+    /** Installs a version on every node that has k3s, as if the cluster had been built with it. */
+    private void installVersionOnAllNodes(String version) throws Exception {
+        for (String host : List.of("192.168.5.11", "192.168.5.12", "192.168.5.13")) {
+            NodeClient shell = shell(host);
+            if (shell.readFile(K3sPaths.BINARY).isPresent()) {
+                shell.writeFile(K3sPaths.BINARY, "0755", Secret.of("k3s " + version + " (amd64)\n"));
+                shell.restartUnit(K3sPaths.SERVER_UNIT);
+            }
+        }
+        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+    }
+
+    @Test
+    void replacesReinstalledAgent() throws Exception {
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+        nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
+        build(nodes, "control-plane");
+        workbench.homelab().setPower("node4", false);
+        workbench.homelab().reinstall("node4");
+        workbench.homelab().setPower("node4", true);
+        awaitSsh("192.168.5.14");
+        assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", hostKeyOption(2)), this::output);
+        assertTrue(out.toString().contains("Repaired: node4/replace"), this::output);
+    }
+
+    @Test
+    void reregistersAgentWhoseNodeWasDeleted() throws Exception {
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+        nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
+        build(nodes, "control-plane");
+        api().objects().delete(new dev.hearth.domain.kubernetes.ObjectRef("v1", "Node", "", "node4"));
+        assertEquals(List.of("node1"), nodeNames());
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertEquals(List.of("node1", "node4"), nodeNames());
+    }
+
+    @Test
+    void doesNotReplaceNodeThatIsOnlyOffline() throws Exception {
+        build(3, "control-plane");
+        workbench.homelab().setPower("node2", false);
+        workbench.homelab().clock().sleep(Duration.ofSeconds(70));
+        assertFalse(run("repair", plan) == ExitCodes.OK, this::output);
+        assertEquals(List.of("node1", "node2", "node3"), nodeNames());
+        workbench.homelab().setPower("node2", true);
+        awaitSsh("192.168.5.12");
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertFalse(out.toString().contains("node2/replace ("), this::output);
+    }
+
+    private NodeClient shell(String host) throws Exception {
+        NodeSpec node = workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec()
+                .nodes()
+                .stream()
+                .filter(each -> each.access().host().equals(host))
+                .findFirst()
+                .orElseThrow();
+        return new NodeClient(node.name(), workbench.hosts().connect(node.access()));
+    }
+}

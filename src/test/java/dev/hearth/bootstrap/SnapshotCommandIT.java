@@ -1,0 +1,475 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.engine.execution.Engine;
+import dev.hearth.engine.execution.InMemoryJournal;
+import dev.hearth.engine.execution.RunHandle;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunLimits;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.ui.Workbench;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests {@code hearth snapshot}. */
+@Timeout(180)
+class SnapshotCommandIT extends AbstractCommandTest {
+    private static final ObjectRef DAEMON_SET = new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds");
+
+    @Test
+    void takesAndListsSnapshot() throws Exception {
+        build(3, "control-plane");
+        assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
+        assertTrue(out.toString().contains("No snapshot"), this::output);
+        assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
+        assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
+        assertTrue(
+                out.toString()
+                        .lines()
+                        .anyMatch(line -> line.matches("hearth-\\d{8}-\\d{6}-node1-\\d+ +node1 +6\\.4 MB .* Hearth")),
+                this::output);
+        workbench.homelab().setPower("node3", false);
+        assertEquals(ExitCodes.FAILED, run("snapshot", "list", plan, "--json"), this::output);
+        assertTrue(
+                out.toString().matches("(?s)\\{\"at\":\"[^\"]+\",\"event\":\"snapshot\",\"node\":\"node1\".*")
+                        && err.toString().contains("192.168.5.13"),
+                this::output);
+    }
+
+    @Test
+    void restoresSnapshotToHealthyCluster() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        markCluster();
+        assertTrue(isMarked());
+        assertEquals(ExitCodes.FINDINGS, run("snapshot", "restore", plan, name), this::output);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("snapshot", "restore", plan, "none-of-that-name", "--confirm", "practice"),
+                this::output);
+        assertTrue(err.toString().contains(name), "those that there are");
+        assertEquals(ExitCodes.CHANGES, run("snapshot", "restore", plan, name, "--dry-run"), this::output);
+        assertTrue(isMarked(), "nothing was changed");
+
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertRestoredAndHealthy();
+        markCluster();
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertRestoredAndHealthy();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "node2/stop",
+                "cluster/reset",
+                "node2/clear",
+                "cluster/restored-server",
+                "node2/rejoin",
+                "node3/rejoin",
+                "cluster/forget-restore"
+            })
+    void resumesInterruptedRestoreAndBlocksApply(String step) throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        markCluster();
+        interruptRestoreAt(step, name);
+        boolean restoreStarted = !step.endsWith("stop") && !step.equals("cluster/reset");
+        if (restoreStarted) {
+            assertFalse(run("apply", plan) == ExitCodes.OK, this::output);
+            assertTrue(err.toString().contains("A restore was begun and has not ended"), this::output);
+        }
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertRestoredAndHealthy();
+    }
+
+    /** All three servers are stopped at that point, and one started alone would wait for the others forever. */
+    @ParameterizedTest
+    @ValueSource(strings = {"cluster/reset", "node1/clear"})
+    void restartsFirstRestoreAfterTwoAbortedRestores(String step) throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        String other = takeSnapshotOnNode2();
+        markCluster();
+        interruptRestoreAt("cluster/forget-restore", name);
+        interruptRestoreAt(step, other);
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertRestoredAndHealthy();
+    }
+
+    /**
+     * The source server's marker is gone while the others remain. Advising the user to restore again would create a
+     * second cluster.
+     */
+    @Test
+    void treatsRestoreInterruptedDuringMarkerCleanupAsComplete() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        interruptDuringMarkerCleanup(name);
+        markCluster();
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(isMarked(), "nothing went back again");
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+
+        interruptDuringMarkerCleanup(name);
+        markCluster();
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertRestoredAndHealthy();
+    }
+
+    private void interruptDuringMarkerCleanup(String name) throws Exception {
+        var planFactory = new WorkbenchPlanFactory(
+                workbench,
+                new DisconnectingRemoteHosts(workbench.hosts(), "forget-restore"),
+                workbench.homelab().apis(),
+                dev.hearth.support.VerificationCache.inMemory());
+        assertEquals(
+                RunEvent.Outcome.FAILED,
+                startRestore(new WorkbenchOperations(planFactory).restore(spec(), name), entry -> {})
+                        .await());
+        assertTrue(shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty()
+                && shell(1).readFile(K3sPaths.RESTORE_MARKER).isPresent()
+                && shell(2).readFile(K3sPaths.RESTORE_MARKER).isPresent());
+    }
+
+    @Test
+    void allowsOnlyRestoreAfterPowerLossDuringReset() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        String other = takeSecondSnapshot(name);
+        markCluster();
+        RunHandle run = startRestoreAndAwaitReset(name);
+        workbench.homelab().setPower("node1", false);
+        run.cancel(RunEvent.CancelMode.NOW);
+        run.await();
+        workbench.homelab().setPower("node1", true);
+        awaitSsh("192.168.5.11");
+        for (String command : List.of("apply", "repair")) {
+            assertFalse(run(command, plan) == ExitCodes.OK, this::output);
+            assertTrue(err.toString().contains("A restore was begun and has not ended"), this::output);
+        }
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, other, "--confirm", "practice"), this::output);
+        assertRestoredAndHealthy();
+    }
+
+    /** k3s is still restoring the first snapshot at that point. */
+    @Test
+    void restoresOtherSnapshotWhileResetIsRunning() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        String other = takeSecondSnapshot(name);
+        markCluster();
+        RunHandle run = startRestoreAndAwaitReset(name);
+        run.cancel(RunEvent.CancelMode.NOW);
+        run.await();
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, other, "--confirm", "practice"), this::output);
+        assertRestoredAndHealthy();
+    }
+
+    @Test
+    void applyUndoesRestoreAbortedBeforeDataLoss() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        markCluster();
+        shell(1).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
+        shell(2).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
+        interruptRestoreAt("node1/stop", name);
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(isMarked(), "the cluster has what it had");
+        assertTrue(shell(1).unitState(K3sPaths.SERVER_UNIT).enabled());
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    @Test
+    void removesNodeThatLeftAfterSnapshot() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        assertEquals(
+                ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::output);
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertTrue(out.toString().contains("Remove Node node3 (cluster)"), this::output);
+        assertEquals(List.of("node1", "node2"), nodeNames());
+        assertFalse(secretExists("node3.node-password.k3s"), "the next machine of that name would be refused");
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+    }
+
+    @Test
+    void restoreSkipsReinstalledServerAndRepairRejoinsIt() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        markCluster();
+        reinstall("node2", "192.168.5.12");
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Repaired: node2/replace"), this::output);
+        assertRestoredAndHealthy();
+    }
+
+    @Test
+    void stopsNoServerWhenSnapshotIsLost() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        reinstall("node1", "192.168.5.11");
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"),
+                this::output);
+        assertTrue(output().contains("snapshot-not-found"), this::output);
+        assertTrue(shell(1).unitState(K3sPaths.SERVER_UNIT).isRunning()
+                && shell(2).unitState(K3sPaths.SERVER_UNIT).isRunning());
+    }
+
+    @Test
+    void restoresSurvivorAfterDeadServerIsRemovedFromPlan() throws Exception {
+        build(2, "control-plane");
+        String name = takeSnapshot();
+        workbench.homelab().setPower("node2", false);
+        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        assertEquals(
+                ExitCodes.FINDINGS,
+                run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"),
+                this::output);
+        assertTrue(output().contains("snapshot-servers-away"), this::output);
+        assertTrue(shell(0).unitState(K3sPaths.SERVER_UNIT).isStarted(), "nothing was stopped");
+        var draft = workbench.planFiles().read(Path.of(plan)).draft();
+        workbench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertEquals(List.of("node1"), nodeNames());
+    }
+
+    /** The server was added from another workstation or deleted from the plan. */
+    @Test
+    void reportsUnplannedServersBeforeStoppingAny() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        var draft = workbench.planFiles().read(Path.of(plan)).draft();
+        workbench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
+        assertRefusedForUnplannedServers(name);
+        shell(0).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
+        assertRefusedForUnplannedServers(name);
+        assertEquals(List.of("node1", "node2", "node3"), nodeNames());
+    }
+
+    private void assertRefusedForUnplannedServers(String name) {
+        assertEquals(ExitCodes.FINDINGS, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertTrue(
+                err.toString().contains("In the cluster: node2 192.168.5.12, node3 192.168.5.13. In the plan: node1."),
+                this::output);
+    }
+
+    @Test
+    void offersCurrentEtcdDataAfterPermanentQuorumLoss() throws Exception {
+        build(2, "control-plane");
+        markCluster();
+        assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
+        assertTrue(out.toString().contains("No snapshot"), this::output);
+        workbench.homelab().setPower("node2", false);
+        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        var draft = workbench.planFiles().read(Path.of(plan)).draft();
+        workbench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
+        assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
+        assertTrue(
+                out.toString().lines().anyMatch(line -> line.matches("now@node1 +node1 .* what it has now")),
+                this::output);
+        interruptRestoreAt("cluster/restored-server", "now@node1");
+        interruptRestoreAt("cluster/forget-restore", "now@node1");
+        assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
+        assertTrue(out.toString().contains("now@node1"), "to go on with, though the cluster answers");
+        assertEquals(
+                ExitCodes.OK, run("snapshot", "restore", plan, "now@node1", "--confirm", "practice"), this::output);
+        assertEquals(List.of("node1"), nodeNames());
+        assertTrue(isMarked(), "it has what it had");
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+    }
+
+    @Test
+    void rejoinsNewerAgentAndRestoresServersWhileAgentIsOffline() throws Exception {
+        build(1, "control-plane");
+        String name = takeSnapshot();
+        assertEquals(
+                ExitCodes.OK,
+                run(
+                        "add-node",
+                        plan,
+                        "--name",
+                        "node4",
+                        "--host",
+                        "192.168.5.14",
+                        "--role",
+                        "agent",
+                        "--accept-new-host-keys"),
+                this::output);
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertEquals(List.of("node1", "node4"), nodeNames());
+        workbench.homelab().setPower("node4", false);
+        assertEquals(ExitCodes.FAILED, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertTrue(shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty(), "apply may start what it will");
+        workbench.homelab().setPower("node4", true);
+        awaitSsh("192.168.5.14");
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertEquals(List.of("node1", "node4"), nodeNames());
+    }
+
+    @Test
+    void corruptSnapshotLeavesClusterUnchanged() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshot();
+        markCluster();
+        shell(0).writeFile(K3sPaths.SNAPSHOTS + "/" + name, "0600", dev.hearth.domain.secret.Secret.of("half"));
+        assertEquals(ExitCodes.FAILED, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        assertTrue(err.toString().contains("k3s could not go back to the snapshot " + name), this::output);
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(isMarked(), "the cluster has what it had");
+    }
+
+    @Test
+    void restoresOnServerThatHoldsSnapshot() throws Exception {
+        build(3, "control-plane");
+        String name = takeSnapshotOnNode2();
+        assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
+        String config = shell(0).readFile(K3sPaths.CONFIG).orElseThrow();
+        assertTrue(
+                config.contains("server: \"https://192.168.5.200:6443\"") && !config.contains("cluster-init"),
+                "the first server would begin another cluster");
+        assertRestoredAndHealthy();
+    }
+
+    /** Cancels the restore as soon as the given step starts to apply. */
+    private void interruptRestoreAt(String step, String name) throws Exception {
+        CompletableFuture<RunHandle> handle = new CompletableFuture<>();
+        handle.complete(startRestore(name, entry -> cancelAt(step, entry, handle)));
+        assertEquals(RunEvent.Outcome.CANCELLED, handle.get().await());
+    }
+
+    private RunHandle startRestore(String name, java.util.function.Consumer<JournalEntry> listener) throws Exception {
+        return startRestore(workbench.operations().restore(spec(), name), listener);
+    }
+
+    private RunHandle startRestore(Workbench.PreparedPlan restore, java.util.function.Consumer<JournalEntry> listener) {
+        return new Engine(workbench.homelab().clock(), RunLimits.defaults())
+                .start(restore.plan(), RunEvent.Mode.APPLY, new InMemoryJournal(), listener::accept, line -> {});
+    }
+
+    private static void cancelAt(String step, JournalEntry entry, CompletableFuture<RunHandle> handle) {
+        if (entry.event() instanceof RunEvent.StepActing acting
+                && acting.step().value().equals(step)) {
+            handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
+        }
+    }
+
+    private void assertRestoredAndHealthy() throws Exception {
+        assertFalse(isMarked(), "what came after the snapshot is gone");
+        assertEquals(
+                3,
+                api().nodes().stream()
+                        .filter(KubernetesNode::isReady)
+                        .filter(KubernetesNode::isEtcdVoter)
+                        .count());
+        for (int i = 0; i < 3; i++) {
+            assertTrue(shell(i).readFile(K3sPaths.RESTORE_MARKER).isEmpty());
+            assertTrue(shell(i).unitState(K3sPaths.SERVER_UNIT).enabled());
+        }
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    /** Reinstalls a node, as after a disk failure. */
+    private void reinstall(String node, String address) throws Exception {
+        workbench.homelab().setPower(node, false);
+        workbench.homelab().reinstall(node);
+        workbench.homelab().setPower(node, true);
+        awaitSsh(address);
+        SshAccess access = spec().nodes().stream()
+                .filter(each -> each.name().equals(node))
+                .findFirst()
+                .orElseThrow()
+                .access();
+        workbench.hosts().pin(access, workbench.hosts().fetchHostKey(access));
+    }
+
+    private String takeSnapshot() throws Exception {
+        assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
+        return workbench.operations().snapshots(spec()).all().getFirst().name();
+    }
+
+    private String takeSecondSnapshot(String name) throws Exception {
+        run("snapshot", "take", plan);
+        return workbench.operations().snapshots(spec()).all().stream()
+                .map(EtcdSnapshot::name)
+                .filter(each -> !each.equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Starts a restore and returns once the server is being reset. */
+    private RunHandle startRestoreAndAwaitReset(String name) throws Exception {
+        RunHandle run = startRestore(name, entry -> {});
+        while (shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty()) {
+            workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(1));
+        }
+        return run;
+    }
+
+    private String takeSnapshotOnNode2() throws Exception {
+        workbench.homelab().setPower("node1", false);
+        while (workbench
+                .network()
+                .pingApi(dev.hearth.domain.network.Ipv4.of("192.168.5.200"), java.time.Duration.ofSeconds(1))
+                .isEmpty()) {
+            workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(1));
+        }
+        run("snapshot", "take", plan);
+        workbench.homelab().setPower("node1", true);
+        awaitSsh("192.168.5.11");
+        return workbench.operations().snapshots(spec()).all().stream()
+                .filter(each -> each.node().equals("node2"))
+                .findFirst()
+                .orElseThrow()
+                .name();
+    }
+
+    /** Runs a failover drill, which leaves an annotation in the cluster. */
+    private void markCluster() {
+        assertEquals(ExitCodes.OK, run("drill", plan), this::output);
+    }
+
+    private boolean isMarked() throws Exception {
+        return api().objects()
+                .get(DAEMON_SET)
+                .orElseThrow()
+                .stringMap("metadata", "annotations")
+                .containsKey("hearth.dev/drill");
+    }
+
+    private ClusterSpec spec() throws Exception {
+        return workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec();
+    }
+
+    private NodeClient shell(int server) throws Exception {
+        List<dev.hearth.domain.cluster.NodeSpec> servers = spec().servers();
+        return new NodeClient(
+                servers.get(server).name(),
+                workbench.hosts().connect(servers.get(server).access()));
+    }
+}

@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.simulator.fault.SimulatedFault;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@code hearth status}, which gets the health from the cluster's API without SSH. */
+class StatusCommandIT extends AbstractCommandTest {
+    @Test
+    void reportsHealthyDegradedOrBrokenWithoutSsh() throws Exception {
+        build(3, "platform");
+        workbench.homelab().setFault(SimulatedFault.WRONG_SUDO_PASSWORD, true);
+        assertNotEquals(ExitCodes.OK, run("status", plan, "--steps"), "whoever asks a machine is refused");
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertTrue(out.toString().contains("3 of 3 servers vote, 1 more may fail."), this::output);
+        assertTrue(out.toString().endsWith("Healthy: everything works." + System.lineSeparator()), this::output);
+        workbench.homelab().setPower("node3", false);
+        assertEquals(ExitCodes.DEGRADED, run("status", plan, "--json"), this::output);
+        assertTrue(out.toString().contains("\"level\":\"degraded\""), this::output);
+        assertEquals(
+                ClusterHealth.Level.DEGRADED,
+                workbench
+                        .clusters()
+                        .list()
+                        .getFirst()
+                        .lastHealthCheck()
+                        .orElseThrow()
+                        .level(),
+                "the window's list says so, too");
+        workbench.homelab().setPower("node2", false);
+        assertEquals(ExitCodes.BROKEN, run("status", plan), this::output);
+        assertEquals("", err.toString());
+        assertTrue(out.toString().contains("Off, or not reachable: node2, node3."), this::output);
+        workbench.homelab().setPower("node1", false);
+        assertEquals(ExitCodes.BROKEN, run("status", plan, "--json"), this::output);
+        assertTrue(
+                out.toString()
+                        .contains(
+                                "\"api\":false,\"pages\":false,\"servers\":3,\"voting\":0,\"may-fail\":0,\"away\":[\"node1\",\"node2\",\"node3\"]"),
+                this::output);
+    }
+
+    @Test
+    void doesNotReportHealthWhenApiCannotBeQueried() throws Exception {
+        build(3, "control-plane");
+        Secret kubeconfig = workbench.kubeconfigs().load(workbench.kubeconfig("practice"));
+        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        workbench
+                .kubeconfigs()
+                .merge(
+                        workbench.kubeconfig("practice"),
+                        "practice",
+                        Secret.of(kubeconfig
+                                .revealText()
+                                .replaceAll(
+                                        "certificate-authority-data: \\S+", "certificate-authority-data: b3RoZXI=")));
+        assertEquals(ExitCodes.FINDINGS, run("status", plan), this::output);
+        assertEquals("", out.toString());
+        assertTrue(err.toString().contains("certificate"), this::output);
+    }
+
+    @Test
+    void returnsUsageErrorForInvalidPlan() throws Exception {
+        assertEquals(ExitCodes.USAGE, run("status", plan), "it is missing");
+        for (String text : List.of("name: [home", "name: home\n", "schema: 99\nname: home\n")) {
+            Files.writeString(Path.of(plan), text);
+            assertEquals(ExitCodes.USAGE, run("status", plan), text);
+            assertEquals(ExitCodes.USAGE, run("status", plan, "--steps"), text);
+        }
+    }
+}

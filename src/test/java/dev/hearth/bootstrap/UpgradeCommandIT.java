@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests {@code hearth upgrade}. */
+@Timeout(180)
+class UpgradeCommandIT extends AbstractCommandTest {
+    @Test
+    void upgradesNodesSequentiallyAfterSnapshot() throws Exception {
+        List<ClusterDraft.Node> nodes = new ArrayList<>(workbench.initialDraft().nodes());
+        nodes.add(1, new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
+        build(nodes, "control-plane");
+        String planned = versions().iterator().next();
+        installVersionOnAllNodes("v1.36.1+k3s1");
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), "an upgrade is its own decision");
+        assertEquals(ExitCodes.CHANGES, run("upgrade", plan, "--dry-run"), this::output);
+        assertEquals(Set.of("v1.36.1+k3s1"), versions());
+
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertEquals(Set.of(planned), versions());
+        List<String> done = out.toString()
+                .lines()
+                .filter(line -> line.matches(".* node\\d/upgrade +Done .*"))
+                .map(line -> line.replaceAll(".* (node\\d)/upgrade.*", "$1"))
+                .toList();
+        assertEquals(List.of("node1", "node2", "node3", "node4"), done, this::output);
+        assertTrue(out.toString().indexOf("cluster/snapshot") < out.toString().indexOf("node1/upgrade"), this::output);
+        assertTrue(
+                workbench
+                        .operations()
+                        .snapshots(spec())
+                        .all()
+                        .getFirst()
+                        .name()
+                        .startsWith("hearth-before-" + planned.replace('+', '-')),
+                this::output);
+
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+        assertEquals(1, workbench.operations().snapshots(spec()).all().size());
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+    }
+
+    @Test
+    void newerHearthChangesNothingBeforeUpgrade() throws Exception {
+        build(1, "control-plane");
+        Releases old = workbench.artifacts("practice").loadReleases(DownloadSources.upstream());
+        workbench
+                .homelab()
+                .setBundledReleases(new Releases(
+                        old.k3s(),
+                        new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
+                        old.components()));
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertTrue(out.toString().contains("Newer versions come with this Hearth: kube-vip v99.0.0."), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertTrue(out.toString().contains("Planned from now on: kube-vip v99.0.0."), this::output);
+        assertEquals(1, workbench.operations().snapshots(spec()).all().size());
+        assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
+        assertFalse(out.toString().contains("Newer versions"), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertTrue(out.toString().contains("Repaired: "), this::output);
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
+    }
+
+    /** A cluster rebuilt after a total loss must not get versions that are no longer maintained. */
+    @Test
+    void rebuiltClusterUsesBundledVersions() throws Exception {
+        build(1, "control-plane");
+        Releases old = workbench.artifacts("practice").loadReleases(DownloadSources.upstream());
+        workbench
+                .homelab()
+                .setBundledReleases(new Releases(
+                        old.k3s(),
+                        new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
+                        old.components()));
+        workbench.homelab().setPower("node1", false);
+        assertEquals(old, workbench.prepare(spec()).releases(), "who is away may have it");
+        workbench.homelab().reinstall("node1");
+        workbench.homelab().setPower("node1", true);
+        awaitSsh("192.168.5.11");
+        workbench.hosts().pin(node(1).access(), workbench.hosts().fetchHostKey(node(1).access()));
+        assertTrue(
+                workbench.operations().exportScript(spec()).contains("kube-vip v99.0.0"), "the script builds the same");
+        assertEquals(ExitCodes.OK, run("apply", plan), this::output);
+        assertEquals(
+                "v99.0.0",
+                workbench
+                        .artifacts("practice")
+                        .loadReleases(DownloadSources.upstream())
+                        .kubeVip()
+                        .version());
+        assertTrue(api().objects()
+                .get(new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds"))
+                .orElseThrow()
+                .content()
+                .toString()
+                .contains(":v99.0.0"));
+    }
+
+    /** Otherwise the upgrade would be refused permanently, including that of the other components. */
+    @Test
+    void upgradesComponentsDespiteDifferentK3sMinorVersion() throws Exception {
+        build(1, "control-plane");
+        Releases old = workbench.artifacts("practice").loadReleases(DownloadSources.upstream());
+        String running = versions().iterator().next();
+        workbench
+                .homelab()
+                .setBundledReleases(new Releases(
+                        old.k3s().withVersion("v1.99.0+k3s1").orElseThrow(), old.kubeVip(), old.components()));
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertFalse(out.toString().contains("Newer versions"), this::output);
+        assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
+
+        workbench
+                .homelab()
+                .setBundledReleases(new Releases(
+                        old.k3s().withVersion("v1.99.0+k3s1").orElseThrow(),
+                        new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
+                        old.components()));
+        assertEquals(ExitCodes.OK, run("status", plan), this::output);
+        assertTrue(out.toString().contains("Newer versions come with this Hearth: kube-vip v99.0.0."), this::output);
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertTrue(out.toString().contains("Planned from now on: kube-vip v99.0.0."), this::output);
+        assertEquals(ExitCodes.OK, run("repair", plan), this::output);
+        assertEquals(Set.of(running), versions());
+        assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
+        assertFalse(out.toString().contains("Newer versions"), this::output);
+    }
+
+    @Test
+    void refusesMinorUpgradeDowngradeAndOfflineServer() throws Exception {
+        build(3, "control-plane");
+        installVersionOnAllNodes("v1.35.9+k3s1");
+        assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
+        assertTrue(err.toString().contains("runs k3s v1.35.9+k3s1"), err::toString);
+        installVersionOnAllNodes("v1.36.99+k3s1");
+        assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
+        assertTrue(err.toString().contains("runs a newer k3s than planned"), err::toString);
+        installVersionOnAllNodes("v1.36.1+k3s1");
+        workbench.homelab().setPower("node3", false);
+        assertFalse(run("upgrade", plan) == ExitCodes.OK, this::output);
+        assertFalse(
+                out.toString().lines().anyMatch(line -> line.matches(".*/upgrade .*(Upload|Restart) .*")),
+                this::output);
+        assertEquals(Set.of("v1.36.1+k3s1"), versions());
+    }
+
+    @Test
+    void recoversNodeFromEarlierUpgradeBeforeContinuing() throws Exception {
+        List<ClusterDraft.Node> nodes =
+                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+        List.of("3", "4")
+                .forEach(i -> nodes.add(new ClusterDraft.Node(
+                        "node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
+        build(nodes, "control-plane");
+        shell(node(2)).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.AGENT_UNIT));
+        shell(node(3)).writeFile(K3sPaths.BINARY, "0755", Secret.of("k3s v1.36.1+k3s1 (amd64)\n"));
+        shell(node(3)).restartUnit(K3sPaths.AGENT_UNIT);
+        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+        assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
+        assertTrue(
+                out.toString().indexOf("node3/upgrade              Done")
+                        < out.toString().indexOf("node4/upgrade              Working"),
+                this::output);
+        assertEquals(1, versions().size());
+    }
+
+    private NodeClient shell(NodeSpec node) throws Exception {
+        return new NodeClient(node.name(), workbench.hosts().connect(node.access()));
+    }
+
+    /** Installs a version on every node, as if the cluster had been built with it. */
+    private void installVersionOnAllNodes(String version) throws Exception {
+        for (NodeSpec node : spec().nodes()) {
+            NodeClient shell = shell(node);
+            shell.writeFile(K3sPaths.BINARY, "0755", Secret.of("k3s " + version + " (amd64)\n"));
+            shell.restartUnit(node.role() == NodeRole.SERVER ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT);
+        }
+        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+    }
+
+    private Set<String> versions() throws Exception {
+        while (workbench
+                .network()
+                .pingApi(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1))
+                .isEmpty()) {
+            workbench.homelab().clock().sleep(Duration.ofSeconds(1));
+        }
+        return api().nodes().stream().map(KubernetesNode::kubeletVersion).collect(Collectors.toSet());
+    }
+
+    private ClusterSpec spec() throws Exception {
+        return workbench
+                .check(workbench.planFiles().read(Path.of(plan)).draft())
+                .spec();
+    }
+}

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.node.K3sPaths;
+import dev.hearth.node.NodeClient;
+import dev.hearth.port.SshHostKey;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** If some or all nodes of a plan belong to a different cluster, every command must report that and change nothing. */
+@Timeout(180)
+class WrongNodesIT extends AbstractCommandTest {
+    private static final String HOST_KEY_CHANGED = "192.168.5.11 is not the machine that it was";
+    private static final String DIFFERENT_CLUSTER = "These machines are another cluster";
+    private static final List<String> MUTATING_COMMANDS = List.of(
+            "apply",
+            "repair",
+            "upgrade",
+            "drill",
+            "snapshot take",
+            "uninstall --confirm practice",
+            "remove-node node3 --confirm node3 --accept-quorum",
+            "remove-node node1 --confirm node1 --accept-quorum",
+            "add-node --name node4 --host 192.168.5.14 --accept-new-host-keys");
+
+    @Test
+    void refusesChangedHostKeyBeforeAnyChange() throws Exception {
+        build(3, "control-plane");
+        workbench
+                .hosts()
+                .pin(
+                        node(1).access(),
+                        new SshHostKey("ssh-ed25519", "AAAA", "SHA256:another", SshHostKey.Trust.UNKNOWN, List.of()));
+        for (String commandLine : MUTATING_COMMANDS) {
+            assertRefused(commandLine, HOST_KEY_CHANGED);
+            assertFalse(
+                    err.toString().contains("shared address"), "it answers for that, and is not asked: " + output());
+        }
+        assertEquals(ExitCodes.DEGRADED, runWithNewConnections("status --steps"), this::output);
+        assertTrue(err.toString().contains(HOST_KEY_CHANGED), this::output);
+    }
+
+    /** A script must not be able to trust an arbitrary key, or to mistype the host that a key belongs to. */
+    @Test
+    void acceptsChangedHostKeyOnlyWithMatchingFingerprint() throws Exception {
+        build(2, "control-plane");
+        workbench
+                .hosts()
+                .pin(
+                        node(1).access(),
+                        new SshHostKey("ssh-ed25519", "AAAA", "SHA256:another", SshHostKey.Trust.UNKNOWN, List.of()));
+        assertEquals(
+                ExitCodes.FINDINGS,
+                runWithNewConnections(
+                        "repair --host-key node1=" + hostKeyOption(2).substring(6)),
+                this::output);
+        assertTrue(err.toString().contains(HOST_KEY_CHANGED), this::output);
+        assertEquals(
+                ExitCodes.FINDINGS,
+                runWithNewConnections(
+                        "repair --host-key nod1=" + hostKeyOption(1).substring(6)),
+                this::output);
+        assertTrue(err.toString().contains("One of: node1, 192.168.5.11, node2, 192.168.5.12."), this::output);
+        assertEquals(ExitCodes.USAGE, runWithNewConnections("repair --host-key node1"), this::output);
+        assertEquals(
+                List.of("SHA256:another"),
+                workbench.hosts().fetchHostKey(node(1).access()).pinned(),
+                "nothing was taken");
+        assertEquals(ExitCodes.OK, runWithNewConnections("repair --host-key " + hostKeyOption(1)), this::output);
+        assertTrue(
+                out.toString()
+                        .contains("192.168.5.11: ssh-ed25519 key "
+                                + hostKeyOption(1).substring(6) + " is trusted from now on."),
+                this::output);
+        assertEquals(ExitCodes.OK, runWithNewConnections("repair"), this::output);
+    }
+
+    @Test
+    void refusesDifferentClusterWithSameName() throws Exception {
+        build(3, "control-plane");
+        Path kubeconfig = workbench.kubeconfig("practice");
+        Secret otherKubeconfig = Secret.of(workbench
+                .kubeconfigs()
+                .load(kubeconfig)
+                .revealText()
+                .replaceAll("certificate-authority-data: \\S+", "certificate-authority-data: b3RoZXI="));
+        workbench.kubeconfigs().delete(kubeconfig);
+        workbench.kubeconfigs().merge(kubeconfig, "practice", otherKubeconfig);
+        ClusterDraft storedPlan = workbench.clusters().load("practice");
+        workbench
+                .planFiles()
+                .write(
+                        workbench.planFiles().read(Path.of(plan)).draft().withAccepted(Set.of("node1/theirs")),
+                        Path.of(plan));
+        for (String commandLine : MUTATING_COMMANDS.subList(0, MUTATING_COMMANDS.size() - 1)) {
+            assertRefused(commandLine, DIFFERENT_CLUSTER);
+        }
+        assertEquals(storedPlan, workbench.clusters().load("practice"), "a plan that is refused replaces none");
+        assertRefused(MUTATING_COMMANDS.getLast(), "Somebody else answers at 192.168.5.200");
+        assertEquals(ExitCodes.DEGRADED, runWithNewConnections("status --steps"), this::output);
+        assertTrue(
+                err.toString().contains(DIFFERENT_CLUSTER) && !out.toString().contains("does not answer"),
+                this::output);
+        assertEquals(otherKubeconfig, workbench.kubeconfigs().load(kubeconfig), "it opens the cluster that was meant");
+        workbench.kubeconfigs().delete(kubeconfig);
+        assertEquals(ExitCodes.OK, runWithNewConnections("repair"), this::output);
+    }
+
+    @Test
+    void doesNotReconfigureServerOfOtherClusterWithSameName() throws Exception {
+        build(3, "control-plane");
+        NodeClient shell = new NodeClient("node3", workbench.hosts().connect(node(3).access()));
+        shell.writeFile(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
+        shell.writeFile(
+                K3sPaths.CONFIG,
+                "0600",
+                Secret.of(shell.readFile(K3sPaths.CONFIG).orElseThrow() + "debug: true\n"));
+        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        assertRefused("apply", "node3 already has a k3s");
+        assertEquals(ExitCodes.FAILED, runWithNewConnections("plan"), this::output);
+        assertTrue(err.toString().contains("node3 has a k3s that is not of this cluster"), this::output);
+        assertFalse(out.toString().contains("Write " + K3sPaths.CONFIG + " (node3)"), this::output);
+    }
+
+    /** The server lost its data and initialized a new cluster, as its config.yaml tells it to. */
+    @Test
+    void namesOnlyTheServerThatInitializedNewCluster() throws Exception {
+        build(3, "control-plane");
+        new NodeClient("node1", workbench.hosts().connect(node(1).access()))
+                .writeFile(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
+        for (String commandLine : List.of(
+                "repair",
+                "remove-node node2 --confirm node2 --accept-quorum",
+                "remove-node node1 --confirm node1 --accept-quorum")) {
+            assertRefused(commandLine, "node1 has begun a cluster of its own");
+        }
+        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        assertRefused("apply", "node1 has begun a cluster of its own");
+        assertRefused("repair", "node1 has begun a cluster of its own");
+        assertEquals(
+                ExitCodes.FAILED,
+                runWithNewConnections("remove-node node2 --confirm node2 --accept-quorum"),
+                this::output);
+        assertTrue(err.toString().contains("The servers are of different clusters"), this::output);
+    }
+
+    private void assertRefused(String commandLine, String title) throws Exception {
+        String before = Files.readString(Path.of(plan));
+        assertFalse(runWithNewConnections(commandLine + " --json") == ExitCodes.OK, this::output);
+        assertTrue(
+                err.toString().contains(title) || out.toString().contains("cluster-is-another"),
+                () -> commandLine + "\n" + output());
+        assertFalse(out.toString().contains("step-acting"), () -> commandLine + "\n" + output());
+        assertEquals(before, Files.readString(Path.of(plan)), commandLine);
+    }
+
+    /** Runs a command like a new Hearth process, which has no open connections. */
+    private int runWithNewConnections(String commandLine) {
+        workbench.hosts().close();
+        List<String> args = new ArrayList<>(List.of(commandLine.split(" ")));
+        args.add(args.getFirst().equals("snapshot") ? 2 : 1, plan);
+        return run(args.toArray(String[]::new));
+    }
+}

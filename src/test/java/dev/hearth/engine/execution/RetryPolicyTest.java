@@ -1,0 +1,376 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.execution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.engine.TestStep;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunLimits;
+import dev.hearth.engine.state.StepState;
+import dev.hearth.engine.state.StepStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Tests polling and retries on a virtual clock. */
+@Timeout(120)
+class RetryPolicyTest {
+    private final VirtualTimeClock clock = new VirtualTimeClock();
+    private final Instant start = clock.now();
+    private final AtomicInteger probeCount = new AtomicInteger();
+    private final AtomicInteger applyCount = new AtomicInteger();
+    private final List<JournalEntry> received = new ArrayList<>();
+
+    private StepState run(TestStep step) throws InterruptedException {
+        return run(step, clock);
+    }
+
+    private StepState run(TestStep step, EngineClock clock) throws InterruptedException {
+        RunHandle run = new Engine(clock, RunLimits.defaults())
+                .start(TestStep.plan(step), RunEvent.Mode.APPLY, new InMemoryJournal(), received::add, line -> {});
+        run.await();
+        return run.state().step(StepId.of("a")).orElseThrow();
+    }
+
+    private Duration elapsed() {
+        return Duration.between(start, clock.now());
+    }
+
+    private static RetryPolicy retryPolicy(Duration timeout) {
+        return new RetryPolicy("https://vip:6443/ping", Duration.ofMillis(500), Duration.ofSeconds(5), timeout, 4);
+    }
+
+    private List<RunEvent.StepVerifying> pollEvents() {
+        return received.stream()
+                .map(JournalEntry::event)
+                .filter(RunEvent.StepVerifying.class::isInstance)
+                .map(RunEvent.StepVerifying.class::cast)
+                .toList();
+    }
+
+    @Test
+    void pollsUntilSatisfied() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> probeCount.incrementAndGet() > 6
+                                ? ProbeResult.satisfied("pong")
+                                : ProbeResult.needed("refused"),
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(StepStatus.DONE, step.status());
+        assertEquals(1, applyCount.get());
+        assertEquals(Duration.ofMillis(2500), elapsed());
+        assertEquals("pong", step.evidence());
+    }
+
+    @Test
+    void wallClockCorrectionDoesNotAffectTimeout() throws Exception {
+        for (Duration offset : List.of(Duration.ofMinutes(15), Duration.ofHours(-1))) {
+            probeCount.set(0);
+            Duration before = clock.elapsed();
+            AtomicReference<Duration> correction = new AtomicReference<>(Duration.ZERO);
+            EngineClock corrected = new EngineClock() {
+                @Override
+                public Instant now() {
+                    return clock.now().plus(correction.get());
+                }
+
+                @Override
+                public Duration elapsed() {
+                    return clock.elapsed();
+                }
+
+                @Override
+                public void sleep(Duration duration) throws InterruptedException {
+                    clock.sleep(duration);
+                }
+            };
+            StepState step = run(
+                    TestStep.of(
+                                    "a",
+                                    context -> {
+                                        correction.set(probeCount.incrementAndGet() > 2 ? offset : Duration.ZERO);
+                                        return ProbeResult.needed("starting");
+                                    },
+                                    context -> {})
+                            .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))),
+                    corrected);
+            assertEquals(ProblemCode.STEP_TIMEOUT, step.problem().orElseThrow().code());
+            assertEquals(Duration.ofSeconds(60), clock.elapsed().minus(before));
+        }
+    }
+
+    @Test
+    void keepsPollingAfterSystemSuspend() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> {
+                            int probeNumber = probeCount.incrementAndGet();
+                            if (probeNumber == 3) {
+                                clock.sleep(Duration.ofHours(8));
+                            }
+                            return probeNumber > 6 ? ProbeResult.satisfied("pong") : ProbeResult.needed("silent");
+                        },
+                        context -> {})
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(StepStatus.DONE, step.status());
+    }
+
+    @Test
+    void timesOutAndReportsLastStatus() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> ProbeResult.needed(
+                                "Ready=False " + (probeCount.incrementAndGet() > 10 ? "late" : "early")),
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofMillis(7200))));
+        Problem problem = step.problem().orElseThrow();
+        assertEquals(ProblemCode.STEP_TIMEOUT, problem.code());
+        assertEquals(
+                Map.of("step", "a", "polled", "https://vip:6443/ping", "answer", "Ready=False late", "limit", "7 s"),
+                problem.args());
+        assertEquals(Duration.ofMillis(7200), elapsed());
+        assertEquals(1 + 16, probeCount.get(), "once before the act, then at 0, 0.5 … 7.0 and at 7.2 s");
+    }
+
+    @Test
+    void doesNotRepeatPollTargetInStatus() throws Exception {
+        run(TestStep.of(
+                        "a",
+                        context -> probeCount.incrementAndGet() > 2
+                                ? ProbeResult.satisfied("1/1 ready")
+                                : ProbeResult.needed("https://vip:6443/ping silent"),
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
+        assertEquals(
+                List.of("https://vip:6443/ping: silent"),
+                pollEvents().stream()
+                        .map(wait -> wait.pollTarget() + ": " + wait.status())
+                        .toList());
+    }
+
+    @Test
+    void failsWithSuspectedCauseOnTimeout() throws Exception {
+        Problem suspect = Problem.blocking(ProblemCode.IMAGE_MISSING, Map.of("image", "x"));
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> probeCount.incrementAndGet() > 1
+                                ? new ProbeResult.Stalled("0/1 ready", suspect)
+                                : ProbeResult.needed("absent"),
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
+        assertEquals(suspect, step.problem().orElseThrow());
+        assertEquals(Duration.ofSeconds(7), elapsed());
+    }
+
+    @Test
+    void dropsSuspectedCauseOnceResolved() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> probeCount.incrementAndGet() < 4
+                                ? new ProbeResult.Stalled("0/1 ready", EngineTest.TestProblems.transientProblem())
+                                : ProbeResult.needed("1/2 ready"),
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
+        assertEquals(ProblemCode.STEP_TIMEOUT, step.problem().orElseThrow().code());
+        assertEquals(1, applyCount.get());
+    }
+
+    @Test
+    void reportsSuspectedCauseOnlyWhileItPersists() throws Exception {
+        Problem suspect = Problem.blocking(ProblemCode.IMAGE_MISSING, Map.of("image", "x"));
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> switch (probeCount.incrementAndGet()) {
+                            case 1 -> ProbeResult.needed("absent");
+                            case 2, 3 -> new ProbeResult.Stalled("0/1 ready", suspect);
+                            case 4 -> ProbeResult.needed("0/1 ready");
+                            case 5 ->
+                                throw EngineTest.TestProblems.transientProblem().asException();
+                            default -> ProbeResult.satisfied("1/1 ready");
+                        },
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
+        assertEquals(StepStatus.DONE, step.status());
+        assertEquals(
+                java.util.Arrays.asList(suspect, null, null),
+                pollEvents().stream()
+                        .map(RunEvent.StepVerifying::suspectedCause)
+                        .toList());
+    }
+
+    @Test
+    void reportsNewSuspectedCauseEvenIfStatusIsUnchanged() throws Exception {
+        Problem suspect = Problem.blocking(ProblemCode.IMAGE_MISSING, Map.of("image", "x"));
+        run(TestStep.of(
+                        "a",
+                        context -> switch (probeCount.incrementAndGet()) {
+                            case 1 -> ProbeResult.needed("absent");
+                            case 2 -> ProbeResult.needed("0/1 ready");
+                            case 3 -> new ProbeResult.Stalled("0/1 ready", suspect);
+                            default -> ProbeResult.satisfied("1/1 ready");
+                        },
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
+        assertEquals(
+                java.util.Arrays.asList(null, suspect),
+                pollEvents().stream()
+                        .map(RunEvent.StepVerifying::suspectedCause)
+                        .toList());
+    }
+
+    @Test
+    void failsWithConnectionLossThatPersists() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> {
+                            if (probeCount.incrementAndGet() > 1) {
+                                throw EngineTest.TestProblems.transientProblem().asException();
+                            }
+                            return ProbeResult.needed("x");
+                        },
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
+        assertEquals(EngineTest.TestProblems.transientProblem(), step.problem().orElseThrow());
+        assertEquals(Duration.ofSeconds(7), elapsed());
+    }
+
+    @Test
+    void reportsStatusOnChangeAndOncePerSecond() throws Exception {
+        run(TestStep.of(
+                        "a",
+                        context -> {
+                            int probeNumber = probeCount.incrementAndGet();
+                            return probeNumber > 8
+                                    ? ProbeResult.satisfied("x")
+                                    : ProbeResult.needed(probeNumber > 4 ? "two" : "one");
+                        },
+                        context -> {})
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(
+                List.of("one at 0", "one at 1000", "two at 1500", "two at 2500"),
+                pollEvents().stream()
+                        .map(event -> event.status() + " at " + event.waited().toMillis())
+                        .toList());
+    }
+
+    @Test
+    void keepsPollingThroughDroppedConnection() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> {
+                            int probeNumber = probeCount.incrementAndGet();
+                            if (probeNumber > 1 && probeNumber < 5) {
+                                throw EngineTest.TestProblems.transientProblem().asException();
+                            }
+                            return probeNumber == 1 ? ProbeResult.needed("x") : ProbeResult.satisfied("back");
+                        },
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(StepStatus.DONE, step.status());
+        assertEquals(
+                new StepState.Poll(3, "https://vip:6443/ping", "ssh-connection-lost", Duration.ofSeconds(1)),
+                step.poll());
+    }
+
+    @Test
+    void stopsPollingOnPermanentFailure() throws Exception {
+        StepState step = run(TestStep.of(
+                "a",
+                context -> {
+                    if (probeCount.incrementAndGet() > 1) {
+                        throw EngineTest.TestProblems.permanentFailure();
+                    }
+                    return ProbeResult.needed("x");
+                },
+                context -> applyCount.incrementAndGet()));
+        assertEquals(
+                ProblemCode.SUDO_PASSWORD_WRONG, step.problem().orElseThrow().code());
+        assertEquals(Duration.ZERO, elapsed());
+    }
+
+    @Test
+    void retriesFirstProbeFor30Seconds() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> {
+                            probeCount.incrementAndGet();
+                            throw EngineTest.TestProblems.transientProblem().asException();
+                        },
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofMinutes(5))));
+        assertEquals(EngineTest.TestProblems.transientProblem(), step.problem().orElseThrow());
+        assertEquals(Duration.ofSeconds(30), elapsed());
+        assertEquals(0, applyCount.get());
+    }
+
+    @Test
+    void limitsFirstProbeRetriesToStepTimeout() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> new ProbeResult.Unknown(StepId.of("b"), List.of()),
+                        context -> applyCount.incrementAndGet())
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(5))));
+        assertEquals(ProblemCode.STEP_TIMEOUT, step.problem().orElseThrow().code());
+        assertEquals(Duration.ofSeconds(5), elapsed());
+        assertEquals(0, applyCount.get());
+    }
+
+    @Test
+    void retriesApplyWithExponentialBackoff() throws Exception {
+        StepState step = run(TestStep.of(
+                        "a",
+                        context -> applyCount.get() == 4 ? ProbeResult.satisfied("x") : ProbeResult.needed("missing"),
+                        context -> {
+                            if (applyCount.incrementAndGet() < 4) {
+                                throw EngineTest.TestProblems.transientProblem().asException();
+                            }
+                        })
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(StepStatus.DONE, step.status());
+        assertEquals(4, step.work().attempt());
+        assertEquals(Duration.ofMillis(500 + 1000 + 2000), elapsed());
+    }
+
+    @Test
+    void failsWithLastProblemAfterMaxAttempts() throws Exception {
+        StepState step = run(TestStep.of("a", context -> ProbeResult.needed("missing"), context -> {
+                    applyCount.incrementAndGet();
+                    throw EngineTest.TestProblems.transientProblem().asException();
+                })
+                .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
+        assertEquals(EngineTest.TestProblems.transientProblem(), step.problem().orElseThrow());
+        assertEquals(4, applyCount.get());
+    }
+
+    @Test
+    void doesNotRetryNonTransientFailures() throws Exception {
+        for (RetryHint retry : List.of(RetryHint.NEVER, RetryHint.AFTER_FIX)) {
+            applyCount.set(0);
+            StepState step = run(TestStep.of("a", context -> ProbeResult.needed("missing"), context -> {
+                applyCount.incrementAndGet();
+                throw EngineTest.TestProblems.transientProblem()
+                        .withRetry(retry)
+                        .asException();
+            }));
+            assertEquals(
+                    EngineTest.TestProblems.transientProblem().withRetry(retry),
+                    step.problem().orElseThrow());
+            assertEquals(1, applyCount.get());
+        }
+        assertEquals(Duration.ZERO, elapsed());
+    }
+}

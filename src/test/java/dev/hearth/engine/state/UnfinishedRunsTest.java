@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.engine.state;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.engine.plan.StepId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class UnfinishedRunsTest {
+    private static final RunEvent STARTED = new RunEvent.RunStarted("f", RunEvent.Mode.APPLY, List.of());
+    private static final RunEvent SATISFIED = new RunEvent.StepSatisfied(StepId.of("node1/connect"), "");
+    private static final RunEvent APPLIED = new RunEvent.StepActing(StepId.of("node1/install"), 1, "absent", List.of());
+
+    @Test
+    void interruptedRunIsUnfinishedUntilLaterRunSucceeds() {
+        assertEquals(Optional.empty(), unfinishedSince());
+        assertEquals(
+                Optional.empty(),
+                unfinishedSince(STARTED, SATISFIED, ended(RunEvent.Outcome.FAILED)),
+                "nothing was changed");
+        assertEquals(Optional.of(at(0)), unfinishedSince(STARTED, SATISFIED, APPLIED));
+        assertEquals(
+                Optional.of(at(0)),
+                unfinishedSince(
+                        STARTED,
+                        APPLIED,
+                        ended(RunEvent.Outcome.CANCELLED),
+                        STARTED,
+                        SATISFIED,
+                        ended(RunEvent.Outcome.FAILED)),
+                "what a run changed is there after one that got nowhere");
+        assertEquals(Optional.of(at(2)), unfinishedSince(STARTED, APPLIED, STARTED, APPLIED));
+        assertEquals(
+                Optional.empty(), unfinishedSince(STARTED, APPLIED, STARTED, SATISFIED, ended(RunEvent.Outcome.READY)));
+    }
+
+    @Test
+    void listsCompletedStepsUntilRunSucceeds() {
+        StepId node = StepId.of("node1/connect");
+        assertEquals(
+                Map.of(node, "ssh b"),
+                UnfinishedRuns.completedSteps(entries(
+                        STARTED,
+                        new RunEvent.StepSatisfied(node, "ssh a"),
+                        ended(RunEvent.Outcome.READY),
+                        STARTED,
+                        new RunEvent.StepDone(node, "ssh b", Duration.ZERO),
+                        APPLIED)));
+        assertEquals(
+                Map.of(), UnfinishedRuns.completedSteps(entries(STARTED, SATISFIED, ended(RunEvent.Outcome.READY))));
+    }
+
+    private static RunEvent ended(RunEvent.Outcome outcome) {
+        return new RunEvent.RunEnded(outcome, Duration.ZERO);
+    }
+
+    private static Optional<Instant> unfinishedSince(RunEvent... events) {
+        return UnfinishedRuns.findStart(entries(events));
+    }
+
+    private static List<JournalEntry> entries(RunEvent... events) {
+        List<JournalEntry> entries = new ArrayList<>();
+        for (RunEvent event : events) {
+            entries.add(new JournalEntry(entries.size() + 1, at(entries.size()), event));
+        }
+        return entries;
+    }
+
+    private static Instant at(int index) {
+        return Instant.EPOCH.plusSeconds(index);
+    }
+}

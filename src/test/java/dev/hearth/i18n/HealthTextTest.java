@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.i18n;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.DraftFixtures;
+import dev.hearth.domain.cluster.Quorum;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Covers the texts for a single server set up with the one-line k3s installer. */
+class HealthTextTest {
+    private final Texts texts = Texts.forLocale(Locale.ENGLISH);
+
+    private static ClusterSpec singleServerSpec() {
+        ClusterDraft draft = DraftFixtures.withField(DraftFixtures.validDraft(), "network.vip", "192.168.5.11")
+                .withNodes(List.of(
+                        new ClusterDraft.Node("pi", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty(), "yes")));
+        return Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec());
+    }
+
+    @Test
+    void explainsApiAtServerIp() {
+        ClusterHealth health = new ClusterHealth(true, new Quorum(0), 0, Set.of(), true, Map.of());
+        assertEquals(ClusterHealth.Level.HEALTHY, health.level(true));
+        assertEquals(
+                List.of(
+                        "The API answers at pi's own address, 192.168.5.11: while pi is off, kubectl reaches nothing, and no node can join.",
+                        "The data is not in etcd, but in SQLite or in a database outside."),
+                HealthText.describe(health, singleServerSpec(), texts));
+    }
+
+    @Test
+    void explainsImpactWhenApiAtServerIpIsUnreachable() {
+        ClusterHealth health = new ClusterHealth(false, new Quorum(1), 0, Set.of(), true, Map.of());
+        assertEquals(
+                "The API does not answer at pi's own address, 192.168.5.11: until it does, kubectl reaches nothing, and no node can join.",
+                HealthText.describe(health, singleServerSpec(), texts).getFirst());
+    }
+}

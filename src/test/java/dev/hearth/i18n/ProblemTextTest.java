@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.i18n;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.network.AddressOwner;
+import dev.hearth.domain.network.ConflictCode;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ProblemTextTest {
+    private static final Texts ENGLISH = Texts.forLocale(Locale.ENGLISH);
+
+    @Test
+    void resolvesTextReferencesInArguments() {
+        String found = render(conflict(ConflictCode.OVERLAP, "@owner.node:node1", "@owner.dhcp"))
+                .found();
+        assertTrue(
+                found.toLowerCase(Locale.ENGLISH).contains(ENGLISH.get("owner.node", Map.of("name", "node1"))), found);
+        assertTrue(found.contains(ENGLISH.get("owner.dhcp")), found);
+        assertTrue(found.contains("192.168.5.9"), found);
+    }
+
+    @Test
+    void showsUnknownReferenceLiterally() {
+        Problem invalidInput =
+                Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "@home", "required", "@shape.ipv4"));
+        assertTrue(render(invalidInput).found().contains("@home"));
+        assertTrue(
+                render(invalidInput)
+                        .required()
+                        .toLowerCase(Locale.ENGLISH)
+                        .contains(ENGLISH.get("shape.ipv4").toLowerCase(Locale.ENGLISH)),
+                render(invalidInput).required());
+        assertTrue(
+                render(Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "a:b$1\\", "required", "{found}")))
+                        .found()
+                        .contains("a:b$1\\"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = ConflictCode.class, names = "OVERLAP", mode = EnumSource.Mode.EXCLUDE)
+    void eachConflictCodeHasOwnTexts(ConflictCode code) {
+        ProblemText specific = render(conflict(code, "@owner.pool", "@owner.vip"));
+        ProblemText overlap = render(conflict(ConflictCode.OVERLAP, "@owner.pool", "@owner.vip"));
+        assertNotEquals(overlap.title(), specific.title());
+        assertNotEquals(overlap.found(), specific.found());
+        assertNotEquals(overlap.required(), specific.required());
+        assertNotEquals(overlap.why(), specific.why());
+        assertNotEquals(overlap.fix(), specific.fix());
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            value = ProblemCode.class,
+            names = {
+                "SSH_PASSWORD_MISSING",
+                "SSH_PASSPHRASE_MISSING",
+                "SUDO_PASSWORD_MISSING",
+                "DNS_CREDENTIAL_MISSING",
+                "GIT_TOKEN_MISSING"
+            })
+    void cliFixForMissingSecretMentionsTerminalAndSecretsFile(ProblemCode code) {
+        String fix =
+                render(Problem.blocking(code, Map.of("code", "command-line"))).fix();
+        assertTrue(fix.contains("terminal") && fix.contains("secrets file"), fix);
+    }
+
+    @Test
+    void mentionsNetworkPageOnlyInUi() {
+        Problem dynamic = Problem.warning(
+                ProblemCode.PREFLIGHT_ADDRESS_DYNAMIC, Map.of("node", "node1", "required", "192.168.1.11"));
+        assertTrue(
+                render(dynamic).fix().contains("the page Network"),
+                render(dynamic).fix());
+        assertFalse(render(dynamic.withArg("code", "command-line")).fix().contains("page"), "a terminal has none");
+    }
+
+    /** Two servers tolerate fewer failures than three servers of which one is slow. */
+    @ParameterizedTest
+    @EnumSource(
+            value = ProblemCode.class,
+            names = {"PREFLIGHT_DISK_MEDIA", "PREFLIGHT_DISK_SLOW"})
+    void diskAdviceWarnsAgainstLeavingTwoServers(ProblemCode code) {
+        String fix = render(Problem.warning(code, Map.of("node", "node3"))).fix();
+        assertTrue(fix.contains("unless that leaves two servers"), fix);
+    }
+
+    /** Restarting all servers of a cluster at once loses quorum. */
+    @Test
+    void infoSeverityCanHaveOwnFix() {
+        Map<String, String> node = Map.of("node", "node1");
+        assertTrue(
+                render(Problem.info(ProblemCode.PREFLIGHT_REBOOT, node)).fix().contains("one machine after the other"));
+        assertEquals(
+                "Restart node1 first.",
+                render(Problem.warning(ProblemCode.PREFLIGHT_REBOOT, node)).fix());
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = ProblemCode.class, names = "PREFLIGHT_.*", mode = EnumSource.Mode.MATCH_ALL)
+    void infoFindingsMentionNoCheckbox(ProblemCode code) {
+        Problem info = Problem.info(code, Map.of("node", "node1"));
+        assertFalse(
+                render(info).fix().toLowerCase(Locale.ENGLISH).contains("tick this"),
+                render(info).fix());
+        String german = ProblemText.of(info, Texts.forLocale(Locale.GERMAN)).fix();
+        assertFalse(german.toLowerCase(Locale.GERMAN).contains("haken sie"), german);
+    }
+
+    @ParameterizedTest
+    @EnumSource(AddressOwner.Kind.class)
+    void eachAddressOwnerKindHasLabel(AddressOwner.Kind kind) {
+        assertTrue(ENGLISH.has("owner." + kind.id()));
+    }
+
+    @Test
+    void formatDescriptionsMatchThoseUsedByValidators() throws IOException {
+        Set<String> used = new TreeSet<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java/dev/hearth/domain/cluster"))) {
+            for (Path file :
+                    files.filter(path -> path.toString().endsWith(".java")).toList()) {
+                Matcher matcher = Pattern.compile("\"([a-z0-9-]+)\",\\s*(?:[A-Za-z0-9]+::|text ->|word ->)")
+                        .matcher(Files.readString(file));
+                while (matcher.find()) {
+                    used.add("shape." + matcher.group(1));
+                }
+            }
+        }
+        Set<String> described = new TreeSet<>();
+        for (String line : Files.readAllLines(Path.of("resources/dev/hearth/texts/problems.properties"))) {
+            if (line.startsWith("shape.")) {
+                described.add(line.substring(0, line.indexOf('=')));
+            }
+        }
+        assertEquals(described, used);
+    }
+
+    private static Problem conflict(ConflictCode code, String owner, String other) {
+        return Problem.blocking(
+                ProblemCode.ADDRESS_CONFLICT,
+                Map.of("code", code.id(), "owner", owner, "other", other, "addresses", "192.168.5.9"));
+    }
+
+    private static ProblemText render(Problem problem) {
+        return ProblemText.of(problem, ENGLISH);
+    }
+}

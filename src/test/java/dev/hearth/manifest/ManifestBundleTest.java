@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.manifest;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ManifestBundleTest {
+    private static final List<KubernetesManifest> MANIFESTS = List.of(
+            YamlDocuments.toManifest(
+                    Map.of("apiVersion", "v1", "kind", "Namespace", "metadata", Map.of("name", "home"))),
+            YamlDocuments.toManifest(Map.of(
+                    "apiVersion",
+                    "v1",
+                    "kind",
+                    "ConfigMap",
+                    "metadata",
+                    Map.of("name", "notes", "namespace", "home"),
+                    "data",
+                    Map.of("text", "Käse\n\n---\nv1 x\n"))));
+
+    @Test
+    void roundTripsManifests() {
+        List<KubernetesManifest> read = ManifestBundle.deserialize(ManifestBundle.serialize(MANIFESTS));
+        assertEquals(MANIFESTS, read);
+        assertEquals(
+                MANIFESTS.stream().map(KubernetesManifest::checksum).toList(),
+                read.stream().map(KubernetesManifest::checksum).toList());
+        assertEquals(List.of(), ManifestBundle.deserialize(ManifestBundle.serialize(List.of())));
+    }
+
+    @Test
+    void rejectsTextThatIsNotBundle() {
+        assertThrows(
+                IllegalArgumentException.class, () -> ManifestBundle.deserialize("apiVersion: v1\nkind: Namespace\n"));
+    }
+}

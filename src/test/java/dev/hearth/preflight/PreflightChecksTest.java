@@ -1,0 +1,561 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.preflight;
+
+import static dev.hearth.provision.context.FakePorts.port;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.DraftFixtures;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.node.NodeFacts;
+import dev.hearth.port.CommandResult;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.LocalNetwork.TcpProbeResult;
+import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.Report;
+import dev.hearth.port.Preflight.Status;
+import dev.hearth.port.RemoteHost;
+import dev.hearth.port.RemoteHosts;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests each check against the survey of a healthy node with one value changed. */
+class PreflightChecksTest {
+    static final String HEALTHY = """
+            survey=1
+            sudo.path=/usr/local/sbin:/usr/local/bin:/usr/bin
+            os.id=debian
+            os.name=Debian GNU/Linux 12 (bookworm)
+            os.system=Linux
+            os.machine=x86_64
+            os.bits=64
+            os.kernel=6.1.0-28-amd64
+            os.init=systemd
+            os.virt=none
+            os.cgroup=v2
+            os.controllers=cpuset cpu io memory pids
+            os.kconfig=complete
+            os.module=overlay loaded
+            os.module=br_netfilter available
+            os.iptables=iptables v1.8.9 (nf_tables)
+            os.swap=0
+            os.readonly=no
+            id.hostname=%1$s
+            id.machine=machine-of-%1$s
+            id.product=product-of-%1$s
+            time.synced=yes
+            res.cpus=4
+            res.memory-kib=8119296
+            res.disk=104857600 125829120 ext4 /var/lib
+            res.media=sda sata 0
+            res.inodes=3
+            res.fsync=0.31
+            net.address=eth0 %2$s/24 static
+            net.link=eth0 52:54:00:00:00:%3$s 1500
+            net.route=default 192.168.5.1 eth0
+            net.route=192.168.5.0/24 - eth0
+            net.speed=eth0 1000 full
+            net.nameserver=192.168.5.1
+            net.port=tcp 22 sshd
+            net.pong=192.168.5.11
+            net.pong=192.168.5.12
+            net.pong=192.168.5.13
+            net.ping=192.168.5.12 33 0.4
+            net.out=https://ghcr.io/v2/ 0 401
+            end=ok
+            """;
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "os.supported|os.system=Linux|os.system=FreeBSD|BLOCKING|PREFLIGHT_NOT_LINUX",
+                "os.supported|os.id=debian|os.id=gentoo|SHOULD_FIX|PREFLIGHT_OS_UNKNOWN",
+                "os.arch|os.machine=x86_64|os.machine=armv7l|BLOCKING|PREFLIGHT_ARCH",
+                "os.arch|os.bits=64|os.bits=32|BLOCKING|PREFLIGHT_ARCH",
+                "os.init|os.init=systemd|os.init=init|BLOCKING|PREFLIGHT_INIT",
+                "os.virt|os.virt=none|os.virt=lxc|SHOULD_FIX|PREFLIGHT_CONTAINER",
+                "os.virt|os.virt=none|os.virt=lxc;os.kmsg=missing|BLOCKING|K3S_NO_KMSG",
+                "os.rofs|os.readonly=no|os.readonly=/usr/local/bin|BLOCKING|PREFLIGHT_READ_ONLY",
+                "os.kernel|os.kernel=6.1.0-28-amd64|os.kernel=5.3.18-default|SHOULD_FIX|PREFLIGHT_KERNEL_OLD",
+                "os.modules|br_netfilter available|br_netfilter missing|BLOCKING|PREFLIGHT_MODULES",
+                "os.cgroup|cpuset cpu io memory pids|cpuset cpu io pids|BLOCKING|PREFLIGHT_CGROUP",
+                "os.iptables|v1.8.9|v1.8.4|SHOULD_FIX|PREFLIGHT_IPTABLES",
+                "os.selinux|os.swap=0|os.selinux=Enforcing|SHOULD_FIX|PREFLIGHT_SELINUX",
+                "os.swap|os.swap=0|os.swap=1|INFO|PREFLIGHT_SWAP",
+                "os.nmcloud|os.swap=0|os.nmcloud=yes|SHOULD_FIX|PREFLIGHT_NM_CLOUD",
+                "os.nm|os.swap=0|os.nm=managed|SHOULD_FIX|PREFLIGHT_NM_MANAGES",
+                "os.dpkg|os.swap=0|os.dpkg=unattended-upgr|SHOULD_FIX|PREFLIGHT_PACKAGES_BUSY",
+                "os.iptables|os.swap=0|os.iptables-mix=4 legacy, 9 nft|SHOULD_FIX|PREFLIGHT_IPTABLES_MIX",
+                "id.name|id.hostname=node1|id.hostname=raspberrypi|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
+                "id.name|id.hostname=node1|id.hostname=Node_1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
+                "id.name|id.hostname=node1|id.hostname=-node1|SHOULD_FIX|PREFLIGHT_HOSTNAME_SHAPE",
+                "ip.dhcp|/24 static|/24 dynamic|INFO|PREFLIGHT_LEASE_OUTSIDE",
+                "os.reboot|os.swap=0|os.reboot=yes|SHOULD_FIX|PREFLIGHT_REBOOT",
+                "res.cpu|res.cpus=4|res.cpus=1|SHOULD_FIX|PREFLIGHT_CPU",
+                "res.mem|res.memory-kib=8119296|res.memory-kib=1000000|BLOCKING|PREFLIGHT_MEMORY",
+                "res.mem|res.memory-kib=8119296|res.memory-kib=2000000|SHOULD_FIX|PREFLIGHT_MEMORY",
+                "res.disk|res.disk=104857600|res.disk=4194304|BLOCKING|PREFLIGHT_DISK",
+                "res.disk|res.disk=104857600|res.disk=10485760|SHOULD_FIX|PREFLIGHT_DISK",
+                "res.inodes|res.inodes=3|res.inodes=95|SHOULD_FIX|PREFLIGHT_INODES",
+                "res.fs|ext4|nfs4|BLOCKING|PREFLIGHT_FILE_SYSTEM",
+                "res.fs|ext4 /var/lib|zfs /var/lib;res.zfs=2.1.11-1+deb12u1|BLOCKING|PREFLIGHT_FILE_SYSTEM",
+                "res.fsync|res.fsync=0.31|res.fsync=3.1|SHOULD_FIX|PREFLIGHT_DISK_SLOW",
+                "net.ip|192.168.5.11/24|192.168.5.99/24|BLOCKING|PREFLIGHT_ADDRESS",
+                "net.static|/24 static|/24 dynamic|SHOULD_FIX|PREFLIGHT_ADDRESS_DYNAMIC",
+                "net.route|net.route=default 192.168.5.1 eth0|net.route=10.9.0.0/16 - eth0|BLOCKING|PREFLIGHT_NO_ROUTE",
+                "net.route|net.nameserver|net.route=default 10.0.0.1 wlan0;net.nameserver|SHOULD_FIX|PREFLIGHT_MANY_ROUTES",
+                "net.wifi|os.swap=0|net.wireless=eth0|SHOULD_FIX|PREFLIGHT_WIFI",
+                "net.cidr|net.nameserver|net.route=10.42.0.0/24 - cni0;net.nameserver|BLOCKING|PREFLIGHT_CLUSTER_NETWORK",
+                "net.resolv|net.nameserver=192.168.5.1|net.search=lan|BLOCKING|PREFLIGHT_NO_DNS",
+                "net.ports|tcp 22 sshd|tcp 6443 haproxy|BLOCKING|PREFLIGHT_PORTS",
+                "net.fw|os.swap=0|net.firewall=ufw|SHOULD_FIX|PREFLIGHT_FIREWALL",
+                "net.fw|os.swap=0|net.byhand=inet filter input input|SHOULD_FIX|PREFLIGHT_FIREWALL_BY_HAND",
+                "net.out|https://ghcr.io/v2/ 0 401|https://ghcr.io/v2/ 28 000|SHOULD_FIX|PREFLIGHT_OUTSIDE",
+                "net.mesh|net.pong=192.168.5.12|os.swap=0|BLOCKING|PREFLIGHT_MESH",
+                "net.mtu|52:54:00:00:00:11 1500|52:54:00:00:00:11 1400|SHOULD_FIX|PREFLIGHT_MTU",
+                "old.k3s|os.swap=0|old.config=foreign|BLOCKING|PREFLIGHT_FOREIGN_K3S",
+                "old.k3s|os.swap=0|old.config=home;old.unit=k3s-agent active|BLOCKING|NODE_CHANGED",
+                "old.k3s|os.swap=0|old.config=home;old.unit=k3s active;old.name=node9;old.data=server|BLOCKING|NODE_CHANGED",
+                "old.kube|os.swap=0|old.service=microk8s|BLOCKING|PREFLIGHT_OTHER_KUBERNETES",
+                "old.kube|os.swap=0|old.service=docker|INFO|PREFLIGHT_DOCKER",
+                "old.vip|net.route=default|net.address=eth0 192.168.5.200/32 static;net.route=default|BLOCKING|PREFLIGHT_OLD_VIP",
+                "sudo.path|/usr/local/bin:|/opt:|INFO|PREFLIGHT_SUDO_PATH",
+                "os.kconfig|os.kconfig=complete|os.kconfig= VETH BRIDGE|BLOCKING|PREFLIGHT_KERNEL_OPTIONS",
+                "os.apparmor|os.swap=0|os.apparmor=missing|SHOULD_FIX|PREFLIGHT_APPARMOR",
+                "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.rp_filter 1|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.arp_ignore 8|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "os.sysctl|os.swap=0|os.sysctl=net.ipv4.conf.all.arp_filter 1|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "os.sysctl|os.swap=0|os.sysctl=kernel.keys.root_maxkeys 200|SHOULD_FIX|PREFLIGHT_SYSCTL",
+                "res.media|sda sata 0|mmcblk0 mmc 0|SHOULD_FIX|PREFLIGHT_DISK_MEDIA",
+                "res.media|sda sata 0|sda usb 1|SHOULD_FIX|PREFLIGHT_DISK_MEDIA",
+                "net.l2|192.168.5.11/24|192.168.5.11/28|BLOCKING|PREFLIGHT_SUBNET",
+                "net.multi|net.route=default|net.address=tailscale0 100.64.1.2/32 static;net.route=default|INFO|PREFLIGHT_OTHER_INTERFACES",
+                "net.multi|net.route=default|net.address=wlan0 192.168.5.87/24 dynamic;net.route=default|SHOULD_FIX|PREFLIGHT_LAN_TWICE",
+                "net.speed|eth0 1000 full|eth0 100 full|INFO|PREFLIGHT_LINK_SLOW",
+                "net.speed|eth0 1000 full|eth0 1000 half|INFO|PREFLIGHT_LINK_SLOW",
+                "net.proxy|os.swap=0|net.proxy=http://proxy:3128|SHOULD_FIX|PREFLIGHT_PROXY",
+                "net.proxy|os.swap=0|net.proxy=http://proxy:3128;net.noproxy=192.168.5.0/24,10.42.0.0/16,10.43.0.0/16,.svc|SHOULD_FIX|PREFLIGHT_PROXY",
+                "net.proxy|os.swap=0|net.proxy=http://proxy:3128;net.noproxy=192.168.5.11,192.168.5.12,192.168.5.13,10.42.0.0/16,10.43.0.0/16,.svc,.cluster.local|SHOULD_FIX|PREFLIGHT_PROXY",
+                "net.resolv|net.nameserver=192.168.5.1|net.nameserver=127.0.0.1|SHOULD_FIX|PREFLIGHT_DNS_LOOPBACK",
+                "net.resolv|net.nameserver=192.168.5.1|net.nameserver=192.168.5.1;net.nameserver=fe80::1%eth0|INFO|PREFLIGHT_DNS_LOOPBACK",
+                "net.resolv|net.nameserver=192.168.5.1|net.nameserver=127.0.0.53;net.resolved=192.168.5.1;net.resolved=169.254.1.1|INFO|PREFLIGHT_DNS_LOOPBACK",
+                "net.resolv|os.swap=0|net.wildcard=lan|SHOULD_FIX|PREFLIGHT_DNS_WILDCARD",
+                "old.cni|os.swap=0|old.cni=cni0|SHOULD_FIX|PREFLIGHT_OLD_NETWORK",
+                "old.nodepw|os.swap=0|old.nodepassword=yes|INFO|PREFLIGHT_OLD_NODE_PASSWORD",
+                "id.product|product-of-node1|product-of-node2|SHOULD_FIX|PREFLIGHT_PRODUCT_TWICE",
+                "id.hostname|id.hostname=node1|id.hostname=node2|BLOCKING|PREFLIGHT_HOSTNAME_TWICE",
+                "id.machineid|machine-of-node1|machine-of-node2|BLOCKING|PREFLIGHT_MACHINE_ID_TWICE",
+                "id.mac|52:54:00:00:00:11|52:54:00:00:00:12|BLOCKING|PREFLIGHT_MAC_TWICE",
+                "time.sync|time.synced=yes|time.synced=no|SHOULD_FIX|PREFLIGHT_TIME_SYNC",
+            })
+    void reportsExpectedFindingForEachDefect(
+            String check, String original, String replacement, Status status, ProblemCode code)
+            throws ProblemException {
+        Finding found = find(findings(original, replacement.replace(';', '\n'), Duration.ZERO), check, "node1");
+        assertEquals(status, found.status(), found::found);
+        assertEquals(code, Objects.requireNonNull(found.problem()).code());
+        String fix = ProblemText.of(Objects.requireNonNull(found.problem()), Texts.forLocale(Locale.ENGLISH))
+                .fix();
+        assertTrue(!found.found().isEmpty() && (status == Status.SHOULD_FIX || !fix.contains("tick this")), fix);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "ip.vip.free|os.swap=0|net.neighbour=192.168.5.200 5a:91:d5:38:7f:3d|SHOULD_FIX|PREFLIGHT_VIP_TAKEN",
+                "ip.vip.free|os.swap=0|net.pong=192.168.5.200|SHOULD_FIX|PREFLIGHT_VIP_TAKEN",
+                "ip.dup|net.pong=192.168.5.12|net.neighbour=192.168.5.13 5a:91:d5:38:7f:3d;net.neighbour=192.168.5.13 5a:91:d5:38:7f:3e|SHOULD_FIX|PREFLIGHT_ADDRESS_TWICE",
+                "ip.pool|os.swap=0|net.pong=192.168.5.207|SHOULD_FIX|PREFLIGHT_POOL_TAKEN",
+            })
+    void detectsIpConflictSeenByAnyNode(
+            String check, String original, String replacement, Status status, ProblemCode code)
+            throws ProblemException {
+        Finding found = find(findings(original, replacement.replace(';', '\n'), Duration.ZERO), check, "");
+        assertEquals(status, found.status());
+        assertEquals(code, Objects.requireNonNull(found.problem()).code());
+        PreflightDecisions known = PreflightDecisions.NONE.withKnownDevices(found.occupiedAddresses().stream()
+                .map(PreflightDecisions::knownDeviceId)
+                .collect(Collectors.toSet()));
+        assertTrue(
+                !found.occupiedAddresses().isEmpty()
+                        && new Report(Instant.EPOCH, List.of(found))
+                                .unresolved(known)
+                                .isEmpty(),
+                "a machine that the user calls theirs stops nothing");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "192.168.5.201|52:54:00:00:00:12|52:54:00:00:00:13|OK",
+                "192.168.5.200|52:54:00:00:00:12|52:54:00:00:00:13|OK",
+                "192.168.5.201|52:54:00:00:00:12|5a:91:d5:38:7f:3d|SHOULD_FIX",
+                "192.168.5.99|52:54:00:00:00:12|52:54:00:00:00:13|SHOULD_FIX",
+            })
+    void allowsFloatingAddressesToMoveBetweenNodes(String address, String mac, String other, Status status)
+            throws ProblemException {
+        Finding found = find(
+                findings(
+                        "os.swap=0",
+                        "net.neighbour=" + address + " " + mac + "\nnet.neighbour=" + address + " " + other,
+                        Duration.ZERO),
+                "ip.dup",
+                "");
+        assertEquals(status, found.status(), found::found);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "old.config=home|52:54:00:00:00:12|OK",
+                "old.config=home|5a:91:d5:38:7f:3d|SHOULD_FIX",
+                "os.swap=0|52:54:00:00:00:12|SHOULD_FIX",
+            })
+    void acceptsVipAcquiredByMemberDuringSurvey(String cluster, String mac, Status status) throws ProblemException {
+        Finding found = find(
+                findings("os.swap=0", cluster + "\nnet.neighbour=192.168.5.200 " + mac, Duration.ZERO),
+                "ip.vip.free",
+                "");
+        assertEquals(status, found.status(), found::found);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "net.neighbour=192.168.5.201 52:54:00:00:00:12|OK",
+                "net.neighbour=192.168.5.201 5a:91:d5:38:7f:3d|SHOULD_FIX",
+                "net.pong=192.168.5.201|OK"
+            })
+    void checksPoolConflictsInExistingCluster(String surveyLine, Status status) throws ProblemException {
+        Finding found = find(findings("os.swap=0", "old.config=home\n" + surveyLine, Duration.ZERO), "ip.pool", "");
+        assertEquals(status, found.status(), found::found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0,OK,0.0 s",
+        "4,OK,4.0 s",
+        "6,SHOULD_FIX,6.0 s",
+        "31,BLOCKING,31.0 s",
+        "-31,BLOCKING,31.0 s",
+        "-420,BLOCKING,7 min",
+        "-94608000,BLOCKING,1095 d"
+    })
+    void comparesClockWithOtherNodes(long seconds, Status status, String found) throws ProblemException {
+        Finding skew = find(findings("os.swap=0", "os.swap=0", Duration.ofSeconds(seconds)), "time.skew", "node1");
+        assertEquals(List.of(status, found), List.of(skew.status(), skew.found()));
+    }
+
+    /**
+     * A refused connection means that the path is open but there is no API server yet. A node's own firewall is a
+     * separate finding and is opened before the build.
+     */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "REFUSED|os.swap=0|",
+                "OPEN|os.swap=0|",
+                "SILENT|os.swap=0|192.168.5.11:6443, 192.168.5.12:6443, 192.168.5.13:6443",
+                "SILENT|net.firewall=ufw|192.168.5.11:6443, 192.168.5.13:6443",
+                "SILENT|net.byhand=inet filter input input|192.168.5.11:6443, 192.168.5.13:6443",
+            })
+    void requiresDirectAccessFromWorkstationToApiPort(
+            TcpProbeResult.State state, String secondNodeLine, @Nullable String found) throws Exception {
+        LocalNetwork network = port(
+                LocalNetwork.class,
+                (name, arguments) ->
+                        new TcpProbeResult(arguments[1].equals(6443) ? state : TcpProbeResult.State.REFUSED, null));
+        Optional<Finding> blocked = new WorkstationReachabilityCheck(network).check(surveyedNodes(secondNodeLine));
+        assertEquals(Optional.ofNullable(found), blocked.map(Finding::found));
+        assertTrue(blocked.stream().allMatch(finding -> finding.status() == Status.SHOULD_FIX), blocked::toString);
+    }
+
+    @Test
+    void healthyNodesHaveNoFindings() throws ProblemException {
+        assertEquals(
+                List.of(),
+                findings("os.swap=0", "os.swap=0", Duration.ZERO).stream()
+                        .filter(found -> found.status() != Status.OK)
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "net.proxy=http://proxy:3128;net.noproxy=192.168.5.0/24 10.42.0.0/16 10.43.0.0/16 .svc .cluster.local,net.proxy,OK",
+        "net.route=0.0.0.0/1 10.8.0.1 tun0;net.route=128.0.0.0/1 10.8.0.1 tun0,net.cidr,OK",
+        "net.nameserver=127.0.0.53;net.resolved=192.168.5.1;net.resolved=fd00::1,net.resolv,OK",
+        "net.nameserver=192.168.5.1;net.resolved=fe80::1,net.resolv,OK",
+        "os.sysctl=net.ipv4.conf.all.rp_filter 2,os.sysctl,OK",
+        "res.media=sda usb 0,res.media,OK",
+        "res.disk=104857600 125829120 zfs /var/lib;res.zfs=2.2.2-0ubuntu9,res.fs,OK",
+    })
+    void acceptsValidVariations(String survey, String check, Status status) throws ProblemException {
+        String original = Map.of(
+                        "net.resolv",
+                        "net.nameserver=192.168.5.1",
+                        "res.fs",
+                        "res.disk=104857600 125829120 ext4 /var/lib",
+                        "res.media",
+                        "res.media=sda sata 0")
+                .getOrDefault(check, "os.swap=0");
+        assertEquals(
+                status,
+                find(findings(original, survey.replace(';', '\n'), Duration.ZERO), check, "node1")
+                        .status());
+    }
+
+    @Test
+    void warnsAboutAddressInDhcpRangeUntilAccepted() throws ProblemException {
+        ClusterSpec spec = Objects.requireNonNull(ClusterDraftValidator.validate(
+                        DraftFixtures.withField(draft(""), "network.dhcp", "192.168.5.12-192.168.5.150"))
+                .spec());
+        List<Finding> found = surveyedNodes("").stream()
+                .map(node -> find(
+                        SshPreflight.CHECKS.stream()
+                                .map(check -> new SurveyedNode(
+                                                spec, node.node(), node.facts(), ClockReading.WORKSTATION)
+                                        .evaluate(check))
+                                .toList(),
+                        "net.static",
+                        node.node().name()))
+                .toList();
+        assertEquals(
+                List.of(Status.OK, Status.SHOULD_FIX, Status.SHOULD_FIX),
+                found.stream().map(Finding::status).toList());
+        assertEquals(
+                ProblemCode.PREFLIGHT_ADDRESS_IN_DHCP,
+                Objects.requireNonNull(found.get(1).problem()).code());
+        assertTrue(found.get(1).isAccepted(PreflightDecisions.NONE.withAccepted(Set.of("node2/net.static"))));
+    }
+
+    @Test
+    void reportsOnlyReadOnlyFileSystemWhenTempFileFails() throws Exception {
+        CommandResult survey = new CommandResult(0, "survey=1\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n", "");
+        RemoteHosts hosts =
+                port(RemoteHosts.class, (name, arguments) -> port(RemoteHost.class, (command, any) -> survey));
+        Report report = new SshPreflight(hosts, port(LocalNetwork.class, (name, arguments) -> null), Instant::now)
+                .inspect(spec());
+        assertEquals(
+                List.of("node1/os.rofs", "node2/os.rofs", "node3/os.rofs"),
+                report.unresolved(PreflightDecisions.NONE).stream()
+                        .map(Finding::id)
+                        .toList());
+        assertEquals(3, report.findings().size(), report::toString);
+    }
+
+    @Test
+    void reportsNotCheckedWhenDataIsMissing() throws ProblemException {
+        assertEquals(
+                Status.NOT_CHECKED,
+                find(findings("res.memory-kib=8119296", "os.swap=0", Duration.ZERO), "res.mem", "node1")
+                        .status());
+    }
+
+    @Test
+    void ignoresOwnK3sOnClusterMember() throws ProblemException {
+        String memberLines =
+                "old.config=home\nold.unit=k3s active\nold.data=server\nnet.port=tcp 6443 k3s\nnet.route=10.42.0.0/24 - cni0\nnet.address=eth0 192.168.5.200/32 static";
+        List<Finding> unresolved = findings("os.swap=0", memberLines, Duration.ZERO).stream()
+                .filter(found -> found.status() != Status.OK)
+                .toList();
+        assertEquals(List.of(), unresolved);
+    }
+
+    @Test
+    void warningsOnImportedNodeAreInformational() throws ProblemException {
+        NodeSpec node = spec("yes").nodes().getFirst();
+        String survey = HEALTHY.formatted(node.name(), node.address(), "11")
+                .replace("os.virt=none", "os.virt=lxc")
+                .replace("os.machine=x86_64", "os.machine=armv7l")
+                .replace("time.synced=yes", "time.synced=no");
+        SurveyedNode surveyed =
+                new SurveyedNode(spec(), node, NodeFacts.parse(node.name(), survey), ClockReading.WORKSTATION);
+        List<Finding> found = new ArrayList<>(new CrossNodeChecks(List.of(surveyed)).run());
+        SshPreflight.CHECKS.forEach(check -> found.add(surveyed.evaluate(check)));
+        assertEquals(Status.INFO, find(found, "os.virt", "node1").status());
+        assertEquals(Status.INFO, find(found, "time.sync", "node1").status());
+        assertEquals(Status.BLOCKING, find(found, "os.arch", "node1").status());
+    }
+
+    /** Agents may have the CA of an earlier cluster and outnumber the server that has the current one. */
+    @Test
+    void agentsDoNotCountTowardMajorityCa() throws ProblemException {
+        List<ClusterDraft.Node> nodes = new ArrayList<>(draft("").nodes().subList(0, 1));
+        IntStream.of(2, 3)
+                .forEach(i -> nodes.add(new ClusterDraft.Node(
+                        "node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
+        ClusterSpec spec = Objects.requireNonNull(
+                ClusterDraftValidator.validate(draft("").withNodes(nodes)).spec());
+        List<SurveyedNode> surveyedNodes = new ArrayList<>();
+        for (NodeSpec node : spec.nodes()) {
+            String cluster = "old.config=home\nold.authority=" + (node.role() == NodeRole.SERVER ? "new" : "old");
+            surveyedNodes.add(new SurveyedNode(
+                    spec,
+                    node,
+                    NodeFacts.parse(
+                            node.name(),
+                            HEALTHY.formatted(node.name(), node.address(), "11").replace("os.swap=0", cluster)),
+                    ClockReading.WORKSTATION));
+        }
+        List<Finding> found = new CrossNodeChecks(surveyedNodes).run();
+        assertEquals(
+                List.of(Status.OK, Status.BLOCKING, Status.BLOCKING),
+                spec.nodes().stream()
+                        .map(node -> find(found, "old.k3s", node.name()).status())
+                        .toList());
+    }
+
+    @Test
+    void skipsVipChecksWhenApiUsesServerAddress() throws ProblemException {
+        List<SurveyedNode> nodes = nodesJoiningWithoutVip();
+        List<Finding> found = new ArrayList<>(new CrossNodeChecks(nodes).run());
+        nodes.forEach(node -> SshPreflight.CHECKS.forEach(check -> found.add(node.evaluate(check))));
+        assertEquals(
+                List.of(),
+                found.stream()
+                        .filter(finding -> finding.check().equals("ip.vip.free"))
+                        .toList());
+        assertEquals(
+                List.of("-", "-", "-"),
+                found.stream()
+                        .filter(finding -> finding.check().equals("old.vip"))
+                        .map(Finding::found)
+                        .toList());
+        assertEquals(
+                List.of(),
+                found.stream()
+                        .filter(finding -> finding.status() == Status.BLOCKING)
+                        .toList());
+    }
+
+    /**
+     * Returns a third node that is to join two imported nodes, whose API server is at the second node's own address.
+     */
+    static List<SurveyedNode> nodesJoiningWithoutVip() throws ProblemException {
+        ClusterDraft draft = draft("yes");
+        ClusterDraft.Network lan = draft.network();
+        List<ClusterDraft.Node> nodes = new ArrayList<>(draft.nodes());
+        nodes.set(2, new ClusterDraft.Node("node3", "192.168.5.13", "", "agent", "", ClusterDraft.Ssh.empty()));
+        ClusterSpec spec = Objects.requireNonNull(ClusterDraftValidator.validate(draft.withNodes(nodes)
+                        .withNetwork(new ClusterDraft.Network(
+                                lan.subnet(),
+                                lan.gateway(),
+                                lan.dns(),
+                                lan.dhcp(),
+                                "192.168.5.12",
+                                lan.pool(),
+                                lan.traefik(),
+                                "")))
+                .spec());
+        List<SurveyedNode> surveyedNodes = surveyedNodes("");
+        return IntStream.range(0, 3)
+                .mapToObj(i -> new SurveyedNode(
+                        spec, spec.nodes().get(i), surveyedNodes.get(i).facts(), ClockReading.WORKSTATION))
+                .toList();
+    }
+
+    private static Finding find(List<Finding> findings, String check, String node) {
+        return findings.stream()
+                .filter(finding ->
+                        finding.check().equals(check) && finding.node().equals(node))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Returns the findings for three nodes, the first of which has one changed line and a clock offset. */
+    private static List<Finding> findings(String original, String replacement, Duration clockOffset)
+            throws ProblemException {
+        ClusterSpec spec = spec();
+        List<SurveyedNode> surveyedNodes = new ArrayList<>();
+        for (NodeSpec node : spec.nodes()) {
+            String survey = HEALTHY.formatted(
+                    node.name(), node.address(), node.address().toString().substring(10));
+            boolean first = surveyedNodes.isEmpty();
+            assertTrue(!first || survey.contains(original), original);
+            surveyedNodes.add(new SurveyedNode(
+                    spec,
+                    node,
+                    NodeFacts.parse(node.name(), first ? survey.replace(original, replacement) : survey),
+                    first ? new ClockReading(clockOffset, Duration.ZERO) : ClockReading.WORKSTATION));
+        }
+        List<Finding> findings = new ArrayList<>(new CrossNodeChecks(surveyedNodes).run());
+        for (SurveyedNode surveyed : surveyedNodes) {
+            SshPreflight.CHECKS.forEach(check -> findings.add(surveyed.evaluate(check)));
+        }
+        return findings;
+    }
+
+    /** Returns three healthy nodes, the second of which has an extra survey line. */
+    static List<SurveyedNode> surveyedNodes(String extraLine) throws ProblemException {
+        ClusterSpec spec = spec();
+        List<SurveyedNode> surveyedNodes = new ArrayList<>();
+        for (NodeSpec node : spec.nodes()) {
+            String survey = HEALTHY.formatted(
+                    node.name(), node.address(), node.address().toString().substring(10));
+            boolean extra = surveyedNodes.size() == 1 && !extraLine.isEmpty();
+            surveyedNodes.add(new SurveyedNode(
+                    spec,
+                    node,
+                    NodeFacts.parse(node.name(), extra ? survey.replace("os.swap=0", extraLine) : survey),
+                    ClockReading.WORKSTATION));
+        }
+        return surveyedNodes;
+    }
+
+    private static ClusterDraft draft(String adopted) {
+        List<ClusterDraft.Node> nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(i -> new ClusterDraft.Node(
+                        "node" + i, "192.168.5.1" + i, "", "", "", ClusterDraft.Ssh.empty(), adopted))
+                .toList();
+        return ClusterDraft.empty()
+                .withName("home")
+                .withNodes(nodes)
+                .withNetwork(new ClusterDraft.Network(
+                        "192.168.5.0/24",
+                        "192.168.5.1",
+                        "192.168.5.1",
+                        "192.168.5.100-192.168.5.150",
+                        "192.168.5.200",
+                        "192.168.5.201-192.168.5.220",
+                        "192.168.5.201",
+                        ""))
+                .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
+    }
+
+    static ClusterSpec spec() {
+        return spec("");
+    }
+
+    private static ClusterSpec spec(String adopted) {
+        return Objects.requireNonNull(
+                ClusterDraftValidator.validate(draft(adopted)).spec());
+    }
+}

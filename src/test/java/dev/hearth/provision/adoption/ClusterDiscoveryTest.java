@@ -1,0 +1,289 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.adoption;
+
+import static dev.hearth.provision.context.FakePorts.port;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.AdoptionResult;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.port.CommandResult;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.port.KubernetesApiFactory;
+import dev.hearth.port.RemoteCommand;
+import dev.hearth.port.RemoteHost;
+import dev.hearth.port.RemoteHosts;
+import dev.hearth.provision.context.FakeCluster;
+import dev.hearth.simulator.SimulatorFixtures;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The responses come from a cluster that was set up manually on real nodes, with kube-vip's upstream manifests. */
+class ClusterDiscoveryTest {
+    private static final Set<String> READ_ONLY_COMMANDS = Set.of("survey", "read-file");
+    private final FakeCluster cluster = new FakeCluster();
+    private final List<KubernetesNode> nodes = new ArrayList<>();
+    private final List<String> commands = new ArrayList<>();
+    private String marker = "";
+    private String unreachableAddress = "";
+    private String kubeconfig = "kind: Config";
+
+    ClusterDiscoveryTest() {
+        addNode("node2", "192.168.5.12", true);
+        addNode("node1", "192.168.5.11", true);
+        addNode("worker", "192.168.5.20", false);
+        put("""
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: kube-vip-ds-x, namespace: kube-system}
+                spec: {containers: [{name: kube-vip, image: "ghcr.io/kube-vip/kube-vip:v1.2.3", env: [{name: port, value: "6443"}, {name: address, value: 192.168.5.200}]}]}
+                """);
+        addWorkload("DaemonSet", "kube-system", "kube-vip-ds", "ghcr.io/kube-vip/kube-vip:v1.2.3");
+        addWorkload("Deployment", "kube-system", "coredns", "rancher/mirrored-coredns-coredns:1.14.1");
+        addWorkload("Deployment", "media", "jellyfin", "jellyfin/jellyfin:10.11");
+    }
+
+    @Test
+    void producesAdoptedPlanWithReadOnlyCommands() throws Exception {
+        AdoptionResult found = discover();
+        assertEquals(List.of(), found.problems());
+        ClusterSpec spec = Objects.requireNonNull(
+                ClusterDraftValidator.validate(found.draft()).spec());
+        assertEquals(
+                List.of("node1", "node2", "worker"),
+                spec.nodes().stream().map(NodeSpec::name).toList(),
+                "servers first");
+        assertTrue(spec.nodes().stream().allMatch(NodeSpec::adopted));
+        assertEquals(
+                List.of("worker"), spec.agents().stream().map(NodeSpec::name).toList());
+        assertEquals("192.168.5.200", spec.addresses().vip().toString());
+        assertEquals("192.168.5.1", String.valueOf(spec.addresses().lan().gateway()));
+        assertEquals(null, spec.platform());
+        assertFalse(spec.addresses().pool().contains(spec.addresses().vip()));
+        assertEquals(READ_ONLY_COMMANDS, commands.stream().collect(Collectors.toSet()), "nothing was changed");
+    }
+
+    /** The queried server has Hearth's marker, but Hearth did not set up the others. */
+    @Test
+    void doesNotClaimClusterFromOneMarkedServer() throws Exception {
+        marker = "old.config=home\n";
+        assertFalse(discover().isCreatedByHearth());
+        cluster.objects.replaceAll((ref, existing) -> ref.kind().equals("Node") ? withHearthFlags(existing) : existing);
+        assertTrue(discover().isCreatedByHearth());
+        marker = "old.config=flat\n";
+        assertFalse(discover().isCreatedByHearth());
+        assertEquals(
+                List.of(ProblemCode.ADOPT_OTHER_NAME),
+                discover().problems().stream().map(Problem::code).toList());
+    }
+
+    private static LiveObject withHearthFlags(LiveObject node) {
+        return new LiveObject(
+                node.ref(),
+                Map.of(
+                        "metadata",
+                        Map.of(
+                                "name",
+                                node.ref().name(),
+                                "annotations",
+                                Map.of(
+                                        "k3s.io/node-args",
+                                        "[\"server\",\"--etcd-arg\",\"heartbeat-interval=100\",\"--etcd-arg\",\"election-timeout=1000\",\"--tls-san\",\"192.168.5.200\",\"--tls-san\",\"192.168.5.11\"]"))));
+    }
+
+    @Test
+    void listsWorkloadsAndSettingsWithoutSecrets() throws Exception {
+        String preserved = String.join("\n", discover().unmanaged());
+        assertTrue(preserved.contains("Deployment media/jellyfin (jellyfin/jellyfin:10.11)"), preserved);
+        assertTrue(preserved.contains("Node node1: cluster-cidr 10.9.0.0/16, disable servicelb traefik"), preserved);
+        assertFalse(preserved.contains("coredns") || preserved.contains("canary"), preserved);
+    }
+
+    @Test
+    void usesExistingPoolAndIngressIp() throws Exception {
+        put("""
+                apiVersion: metallb.io/v1beta1
+                kind: IPAddressPool
+                metadata: {name: lan, namespace: metallb-system}
+                spec: {addresses: ["10.0.0.0/24", "192.168.5.201-192.168.5.220"]}
+                """);
+        put("""
+                apiVersion: v1
+                kind: Service
+                metadata: {name: web, namespace: ingress}
+                spec: {type: LoadBalancer, ports: [{name: websecure, port: 443}]}
+                status: {loadBalancer: {ingress: [{ip: 192.168.5.203}]}}
+                """);
+        ClusterDraft.Network network = discover().draft().network();
+        assertEquals("192.168.5.201-192.168.5.220", network.pool());
+        assertEquals("192.168.5.203", network.traefik());
+    }
+
+    @Test
+    void reportsProblemsThatPreventJoining() throws Exception {
+        nodes.replaceAll(node -> new KubernetesNode(
+                node.name(), Map.of("Ready", "True"), node.internalIps(), "v1.30.1+k3s1", node.labels()));
+        assertEquals(
+                List.of(ProblemCode.ADOPT_NO_ETCD, ProblemCode.ADOPTED_OTHER_VERSION),
+                discover().problems().stream().map(Problem::code).toList());
+    }
+
+    /** Nothing records how the other nodes joined, so kubectl uses the queried server. */
+    @Test
+    void usesServerAddressWithoutVip() throws Exception {
+        removeKubeVip();
+        AdoptionResult found = discover();
+        assertEquals(
+                List.of(Problem.info(ProblemCode.ADOPT_NO_VIP, Map.of("node", "node1", "address", "192.168.5.11"))),
+                found.problems());
+        ClusterSpec spec = Objects.requireNonNull(
+                ClusterDraftValidator.validate(found.draft()).spec());
+        assertEquals("node1", spec.apiNode().orElseThrow().name());
+        assertEquals(
+                List.of(),
+                spec.addresses().lan().nodes().values().stream()
+                        .filter(spec.addresses().pool()::contains)
+                        .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "k3s.io/node-args | ['agent','--server','https://192.168.5.12:6443'] | 192.168.5.12 | a server's",
+                "k3s.io/node-env | {'K3S_TOKEN':'********','K3S_URL':'https://192.168.5.12:6443'} | 192.168.5.12 | as the installer keeps it",
+                "k3s.io/node-args | ['agent','--server=https://192.168.5.9:6443/'] | 192.168.5.9 | another load balancer's",
+                "k3s.io/node-args | ['agent','--server','https://192.168.5.66:6443'] | 192.168.5.11 | one that answers no more",
+                "k3s.io/node-args | ['agent','--server','https://100.64.0.7:6443'] | 192.168.5.11 | one elsewhere",
+                "k3s.io/node-args | ['agent','--server','https://k3s.lan:6443'] | 192.168.5.11 | a name",
+            })
+    void usesAddressThroughWhichNodesJoined(String annotation, String value, String expected, String description)
+            throws Exception {
+        removeKubeVip();
+        unreachableAddress = "192.168.5.66";
+        cluster.put(YamlDocuments.toManifest(new HashMap<>(Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "Node",
+                "metadata",
+                Map.of("name", "worker", "annotations", Map.of(annotation, value.replace('\'', '"')))))));
+        AdoptionResult found = discover();
+        assertEquals(expected, found.draft().network().vip(), description);
+        assertEquals(expected.equals("192.168.5.9"), found.problems().isEmpty(), "what is no server's own is shared");
+    }
+
+    /** The plan must keep the missing VIP, so that a repair can restore it. */
+    @Test
+    void keepsPlannedVipWhenOwnClusterLostKubeVip() throws Exception {
+        removeKubeVip();
+        marker = "old.config=home\n";
+        cluster.objects.replaceAll((ref, existing) -> ref.kind().equals("Node") ? withHearthFlags(existing) : existing);
+        AdoptionResult found = discover();
+        assertTrue(found.isCreatedByHearth());
+        assertEquals("192.168.5.200", found.draft().network().vip());
+        assertEquals(List.of(), found.problems());
+    }
+
+    private void removeKubeVip() {
+        cluster.objects.keySet().removeIf(ref -> ref.kind().equals("Pod"));
+    }
+
+    @Test
+    void rejectsAgentAsEntryServer() {
+        kubeconfig = "";
+        ProblemException thrown = assertThrows(ProblemException.class, this::discover);
+        assertEquals(ProblemCode.ADOPT_NO_SERVER, thrown.problem().code());
+        assertEquals("192.168.5.11", thrown.problem().args().get("host"));
+    }
+
+    private AdoptionResult discover() throws ProblemException, InterruptedException {
+        ClusterDraft start = ClusterDraft.empty()
+                .withName("home")
+                .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""))
+                .withNodes(
+                        List.of(new ClusterDraft.Node("server", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())));
+        RemoteHosts hosts = port(
+                RemoteHosts.class,
+                (name, arguments) ->
+                        port(RemoteHost.class, (call, callArguments) -> respond((RemoteCommand) callArguments[0])));
+        KubernetesApiFactory apis = port(
+                KubernetesApiFactory.class,
+                (name, arguments) -> port(KubernetesApi.class, (call, callArguments) -> switch (call) {
+                    case "nodes" -> nodes;
+                    case "version" -> {
+                        if (unreachableAddress.equals(arguments[0])) {
+                            throw Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", unreachableAddress))
+                                    .asException();
+                        }
+                        yield "v1.36.3+k3s1";
+                    }
+                    default -> cluster;
+                }));
+        return ClusterDiscovery.discover(
+                start, ClusterDraftValidator.parseEntryNode(start), SimulatorFixtures.RELEASES.k3s(), hosts, apis);
+    }
+
+    private CommandResult respond(RemoteCommand command) {
+        commands.add(command.name());
+        return new CommandResult(0, command.name().equals("read-file") ? kubeconfig : """
+                survey=1
+                os.machine=x86_64
+                net.address=eth0 192.168.5.11/24 static
+                net.address=cni0 10.9.0.1/24 static
+                net.route=default 192.168.5.1 eth0
+                net.nameserver=192.168.5.1
+                net.nameserver=127.0.0.53
+                old.k3s=v1.36.3+k3s1
+                """ + marker + "end=ok\n", "");
+    }
+
+    private void addNode(String name, String address, boolean server) {
+        nodes.add(new KubernetesNode(
+                name,
+                server ? Map.of("Ready", "True", "EtcdIsVoter", "True") : Map.of("Ready", "True"),
+                List.of(address),
+                "v1.36.3+k3s1",
+                server ? Map.of("node-role.kubernetes.io/control-plane", "true") : Map.of()));
+        if (server) {
+            put("""
+                    apiVersion: v1
+                    kind: Node
+                    metadata: {name: %s, annotations: {k3s.io/node-args: '["server","--cluster-init","true","--token","canary","--disable","servicelb","--disable","traefik","--cluster-cidr","10.9.0.0/16"]'}}
+                    """.formatted(name));
+        }
+    }
+
+    private void addWorkload(String kind, String namespace, String name, String image) {
+        put("""
+                apiVersion: apps/v1
+                kind: %s
+                metadata: {name: %s, namespace: %s}
+                spec: {template: {spec: {containers: [{name: one, image: "%s"}]}}}
+                """.formatted(kind, name, namespace, image));
+    }
+
+    private void put(String yaml) {
+        cluster.put(
+                YamlDocuments.toManifest(new HashMap<>(YamlDocuments.parse(yaml).getFirst())));
+    }
+}

@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.argocd;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.platform.AcmeServers;
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.platform.RecoverySpec;
+import dev.hearth.manifest.YamlDocuments;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RepositoryReadmeTest {
+    private final String text = render(new CertificateSource.PrivateCa(), new GitTarget.None());
+
+    private static String render(CertificateSource certificates, GitTarget git) {
+        return RepositoryReadme.render(
+                FakeArgoCdEnvironment.spec(),
+                new PlatformSpec(
+                        "home.arpa", certificates, git, new RecoverySpec("kit.age", null, null), List.of(), false));
+    }
+
+    /** A new app's namespace does not exist, and Argo CD creates one only on request. */
+    @Test
+    void tellsUserToCreateNamespaceForNewApp() {
+        assertTrue(text.contains("add `- CreateNamespace=true` to its `syncOptions`"), text);
+        assertFalse(text.contains("{"), text);
+    }
+
+    @Test
+    void exampleIngressUsesClusterDomain() {
+        KubernetesManifest ingress =
+                YamlDocuments.toManifest(YamlDocuments.parse(text.replaceAll("(?s).*```yaml\\n(.*?)```.*", "$1"))
+                        .getFirst());
+        assertEquals("Ingress", ingress.ref().kind());
+        assertTrue(ingress.yaml().contains("host: \"NAME.home.arpa\""), ingress.yaml());
+    }
+
+    /**
+     * Browsers reject a wildcard directly under home.arpa. An ACME wildcard is for another domain and covers the app.
+     */
+    @Test
+    void exampleIngressRequestsCertificateOnlyWithPrivateCa() {
+        assertTrue(
+                text.contains(
+                        "    cert-manager.io/cluster-issuer: hearth-ca\n    cert-manager.io/usages: \"digital signature,key encipherment,server auth\"\nspec:\n  tls:\n    - hosts: [NAME.home.arpa]\n"),
+                text);
+        String acme = render(
+                new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT),
+                new GitTarget.None());
+        assertFalse(acme.contains("issuer") || acme.contains("tls") || acme.contains("{"), acme);
+        assertTrue(acme.contains("no certificate"), acme);
+    }
+
+    @Test
+    void folderReadmeSaysThatNothingIsSynced() {
+        String folder = render(new CertificateSource.PrivateCa(), new GitTarget.Folder("/home/ann/home"));
+        assertTrue(folder.contains("follows nothing") && !folder.contains("push") && !folder.contains("{"), folder);
+    }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.hearth.adapter.storage.InMemorySecretStore;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.plan.MissingOutputException;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.manifest.SealedSecretsManifests;
+import dev.hearth.provision.context.FakeCluster;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.provision.step.StepInfos;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SealDnsCredentialStepTest {
+    private static final DnsProvider PROVIDER = new DnsProvider.Cloudflare();
+    private final FakeCluster cluster = new FakeCluster();
+    private final InMemorySecretStore secrets = new InMemorySecretStore();
+    private final SealDnsCredentialStep step = new SealDnsCredentialStep(
+            StepInfos.onCluster(PlatformStepIds.DNS_CREDENTIAL, "cert-manager", RetryPolicy.immediate("it"), List.of()),
+            PROVIDER,
+            secrets,
+            FakeCluster.spec(new ClusterDraft.Recovery("", "", "")),
+            cluster.ports());
+
+    /** The keychain holds an old credential, and the cluster's has been rotated since. */
+    @Test
+    void doesNotOverwriteRotatedCredentialFromKeychain() throws Exception {
+        ObjectRef sealed = new ObjectRef(
+                "bitnami.com/v1alpha1",
+                "SealedSecret",
+                AcmeIssuerManifests.CREDENTIAL.namespace(),
+                AcmeIssuerManifests.CREDENTIAL.name());
+        cluster.objects.put(
+                sealed,
+                new LiveObject(
+                        sealed,
+                        Map.of("status", Map.of("conditions", List.of(Map.of("type", "Synced", "status", "True"))))));
+        cluster.put(SealedSecretsManifests.plainSecret(
+                AcmeIssuerManifests.CREDENTIAL,
+                "Opaque",
+                Map.of(),
+                Map.of(AcmeIssuerManifests.credentialKey(PROVIDER), Secret.of("rotated"))));
+        secrets.restore(SecretRef.dnsCredential(), Secret.of("old"));
+        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
+        for (String entered : List.of("old", "new")) {
+            secrets.put(SecretRef.dnsCredential(), Secret.of(entered));
+            assertThrows(
+                    MissingOutputException.class,
+                    () -> step.probe(cluster),
+                    "it is sealed, which takes the keys of an earlier step");
+        }
+    }
+}

@@ -1,0 +1,111 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.manifest;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.RetryPolicy;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.port.KubernetesApi.ApplyState;
+import dev.hearth.provision.step.StepInfos;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Probes a cluster that another computer upgraded, using this computer's older release list. */
+class NewerVersionCheckTest {
+    private static final KubernetesManifest SERVER = workload("server", "quay.io/argoproj/argocd:v3.1.9");
+    private static final KubernetesManifest CONTROLLER = workload("controller", "quay.io/argoproj/argocd:v3.1.9");
+    private static final KubernetesManifest REDIS = workload("redis", "redis:8.2.1-alpine");
+    private static final KubernetesManifest SETTINGS =
+            new KubernetesManifest(new ObjectRef("v1", "ConfigMap", "argocd", "settings"), "x\n");
+    private final FakeManifestApi fake = new FakeManifestApi();
+
+    private static KubernetesManifest workload(String name, String image) {
+        return YamlDocuments.toManifest(
+                YamlDocuments.parse("""
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: %s, namespace: argocd}
+                spec: {template: {spec: {containers: [{name: x, image: "%s"}]}}}
+                """.formatted(name, image)).getFirst());
+    }
+
+    private ApplyManifestsStep step(KubernetesManifest... applied) {
+        return new ApplyManifestsStep(
+                StepInfos.onCluster(
+                        StepId.of("argo-cd"),
+                        "argo-cd",
+                        RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(1), "pods"),
+                        List.of()),
+                context -> List.of(applied),
+                context -> List.of(REDIS, SERVER, CONTROLLER),
+                FakeManifestApi.spec(),
+                fake.ports());
+    }
+
+    private void setRunningImages(String argo, String redis) {
+        Stream.of(workload("server", argo), workload("controller", argo), workload("redis", redis))
+                .forEach(each -> fake.putLive(each.ref(), YamlDocuments.mutableContent(each)));
+    }
+
+    @Test
+    void neitherDowngradesNorRecreatesObjectsOfNewerVersion() throws Exception {
+        setRunningImages("quay.io/argoproj/argocd:v3.1.10", "redis:8.2.1-alpine");
+        fake.comparisons.put(SERVER.ref(), ApplyState.DIFFERENT);
+        fake.comparisons.put(SETTINGS.ref(), ApplyState.ABSENT);
+        assertEquals(
+                "runs v3.1.10, planned v3.1.9",
+                assertInstanceOf(
+                                ProbeResult.Satisfied.class,
+                                step(SERVER, SETTINGS).probe(fake))
+                        .evidence());
+        assertInstanceOf(ProbeResult.Satisfied.class, step(SETTINGS).probe(fake));
+        fake.comparisons.put(SETTINGS.ref(), ApplyState.FOREIGN);
+        assertInstanceOf(ProbeResult.Impossible.class, step(SERVER, SETTINGS).probe(fake));
+    }
+
+    /** Renovate makes such changes. The rest of the component still follows the plan. */
+    @Test
+    void imageUpgradedInGitDoesNotBlockOtherChanges() throws Exception {
+        Stream.of(
+                        workload("server", "quay.io/argoproj/argocd:v3.1.10"),
+                        workload("controller", "quay.io/argoproj/argocd:v3.1.10"))
+                .forEach(each -> {
+                    Map<String, Object> tracked = YamlDocuments.mutableContent(each);
+                    YamlDocuments.mappingAt(tracked, "metadata", "annotations")
+                            .put("argocd.argoproj.io/tracking-id", "argocd:apps/Deployment");
+                    fake.putLive(each.ref(), tracked);
+                    fake.comparisons.put(each.ref(), ApplyState.DIFFERENT);
+                });
+        fake.putLive(
+                ArgoCdManifests.application("argocd"),
+                Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", "false")))));
+        fake.comparisons.put(SETTINGS.ref(), ApplyState.ABSENT);
+        assertInstanceOf(ProbeResult.Needed.class, step(SERVER, SETTINGS).probe(fake));
+    }
+
+    /** The image is older, equal, from another registry or not comparable, or only a supporting image was upgraded. */
+    @ParameterizedTest
+    @CsvSource({
+        "quay.io/argoproj/argocd:v3.1.9,redis:8.2.1-alpine",
+        "quay.io/argoproj/argocd:v3.1.8,redis:9.0.0",
+        "ghcr.io/argoproj/argocd:v4.0.0,redis:8.2.1-alpine",
+        "quay.io/argoproj/argocd:latest,redis:8.2.1-alpine",
+        "quay.io/argoproj/argocd:v4.0.0@sha256:99aa,redis:8.2.1-alpine"
+    })
+    void repairsWhenRunningVersionIsNotNewer(String argo, String redis) throws Exception {
+        setRunningImages(argo, redis);
+        fake.comparisons.put(SETTINGS.ref(), ApplyState.ABSENT);
+        assertInstanceOf(ProbeResult.Needed.class, step(SERVER, SETTINGS).probe(fake));
+    }
+}

@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.manifest;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.provision.context.FakeCluster;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PodFailureTest {
+    private static final ObjectRef DEPLOYMENT = new ObjectRef("apps/v1", "Deployment", "traefik", "traefik");
+    private final FakeCluster cluster = new FakeCluster();
+
+    private Optional<PodFailure> diagnose() throws Exception {
+        return PodFailure.of(
+                new LiveObject(
+                        DEPLOYMENT,
+                        Map.of("spec", Map.of("selector", Map.of("matchLabels", Map.of("app", "traefik"))))),
+                cluster);
+    }
+
+    private void putPod(String name, String label, String status) {
+        ObjectRef ref = new ObjectRef("v1", "Pod", "traefik", name);
+        cluster.objects.put(
+                ref,
+                new LiveObject(
+                        ref,
+                        YamlDocuments.parse(
+                                        "apiVersion: v1\nkind: Pod\nmetadata: {name: %s, namespace: traefik, labels: {app: %s}}\nspec: {nodeName: node2}\nstatus: %s\n"
+                                                .formatted(name, label, status))
+                                .getFirst()));
+    }
+
+    private void putWaitingPod(String reason, String message) {
+        putPod(
+                "a",
+                "traefik",
+                "{containerStatuses: [{name: traefik, image: \"docker.io/library/traefik:v3\", restartCount: 0, state: {waiting: {reason: %s, message: '%s'}}}]}"
+                        .formatted(reason, message));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "ErrImagePull     | unexpected status code [manifests v3]: 429 Too Many Requests - Server message: toomanyrequests: You have reached your pull rate limit | IMAGE_RATE_LIMITED | false",
+                "ImagePullBackOff | Back-off pulling image: ErrImagePull: 429 Too Many Requests                                            | IMAGE_RATE_LIMITED | false",
+                "ErrImagePull     | failed to resolve reference: docker.io/library/traefik:v3: not found                                   | IMAGE_MISSING      | false",
+                "ImagePullBackOff | failed to resolve reference: docker.io/library/traefik:v3: not found                                   | IMAGE_MISSING      | true",
+                "ImagePullBackOff | pull access denied, repository does not exist or may require authorization                             | IMAGE_MISSING      | true",
+                "InvalidImageName | couldnt parse image name                                                                               | IMAGE_MISSING      | true",
+                "ErrImagePull     | dial tcp: lookup registry-1.docker.io on 192.168.5.1:53: no such host                                  | IMAGE_UNREACHABLE  | false",
+                "ImagePullBackOff | tls: failed to verify certificate: x509: certificate has expired or is not yet valid                   | IMAGE_UNREACHABLE  | false",
+                "ErrImagePull     | failed to extract layer: no space left on device                                                       | IMAGE_FAILED       | false",
+            })
+    void classifiesImagePullErrors(String reason, String message, ProblemCode code, boolean permanent)
+            throws Exception {
+        putWaitingPod(reason, message);
+        PodFailure failure = diagnose().orElseThrow();
+        assertEquals(code, failure.problem().code());
+        assertEquals(
+                Map.of("image", "docker.io/library/traefik:v3", "node", "node2"),
+                failure.problem().args());
+        assertEquals(message, failure.problem().detail());
+        assertEquals(permanent, failure.permanent());
+        assertEquals(reason + " docker.io/library/traefik:v3", failure.summary());
+    }
+
+    @Test
+    void reportsCrashLoopFromSecondRestart() throws Exception {
+        String crash =
+                "{containerStatuses: [{name: traefik, restartCount: %d, state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {reason: OOMKilled, exitCode: 137}}}]}";
+        putPod("a", "traefik", crash.formatted(1));
+        assertEquals(Optional.empty(), diagnose());
+        putPod("a", "traefik", crash.formatted(2));
+        PodFailure failure = diagnose().orElseThrow();
+        assertEquals(ProblemCode.POD_CRASHES, failure.problem().code());
+        assertEquals(
+                Map.of(
+                        "pod",
+                        "traefik/a",
+                        "namespace",
+                        "traefik",
+                        "name",
+                        "a",
+                        "container",
+                        "traefik",
+                        "reason",
+                        "OOMKilled",
+                        "restarts",
+                        "2"),
+                failure.problem().args());
+        assertEquals("exit code 137", failure.problem().detail());
+        assertFalse(failure.permanent());
+    }
+
+    @Test
+    void reportsSchedulerMessageForUnschedulablePod() throws Exception {
+        putPod(
+                "a",
+                "traefik",
+                "{conditions: [{type: PodScheduled, status: \"False\", reason: Unschedulable, message: \"0/3 nodes are available: 3 Insufficient memory.\"}]}");
+        PodFailure failure = diagnose().orElseThrow();
+        assertEquals(ProblemCode.POD_UNSCHEDULABLE, failure.problem().code());
+        assertTrue(failure.problem().detail().contains("Insufficient memory"));
+    }
+
+    @Test
+    void ignoresPodOfOlderTemplate() throws Exception {
+        putWaitingPod("ImagePullBackOff", "not found");
+        LiveObject newer = new LiveObject(
+                DEPLOYMENT,
+                Map.of(
+                        "spec",
+                        Map.of(
+                                "selector",
+                                Map.of("matchLabels", Map.of("app", "traefik")),
+                                "template",
+                                Map.of(
+                                        "spec",
+                                        Map.of(
+                                                "containers",
+                                                List.of(Map.of(
+                                                        "name",
+                                                        "traefik",
+                                                        "image",
+                                                        "docker.io/library/traefik:v4")))))));
+        assertEquals(Optional.empty(), PodFailure.of(newer, cluster));
+        assertTrue(diagnose().isPresent());
+    }
+
+    private void putEvent(String pod, String timestamp, String message) {
+        ObjectRef ref = new ObjectRef("v1", "Event", "traefik", pod + timestamp);
+        cluster.objects.put(
+                ref,
+                new LiveObject(
+                        ref,
+                        Map.of(
+                                "reason",
+                                "FailedCreatePodSandBox",
+                                "message",
+                                message,
+                                "lastTimestamp",
+                                timestamp,
+                                "involvedObject",
+                                Map.of("name", pod))));
+    }
+
+    @Test
+    void reportsSandboxFailureFromLatestEvent() throws Exception {
+        putWaitingPod("ContainerCreating", "");
+        putEvent(
+                "a",
+                "2026-11-22T20:00:00Z",
+                "plugin type=\"flannel\" failed (add): open /run/flannel/subnet.env: no such file or directory");
+        assertEquals(ProblemCode.POD_SANDBOX, diagnose().orElseThrow().problem().code());
+        // The message from containerd on a node that got a 429 from Docker Hub.
+        putEvent(
+                "a",
+                "2026-11-22T20:00:09Z",
+                "Failed to create pod sandbox: failed to get sandbox image \"docker.io/rancher/mirrored-pause:3.6\": failed to pull image: failed to resolve image: "
+                        + "unexpected status from HEAD request to https://registry-1.docker.io/v2/rancher/mirrored-pause/manifests/3.6: 429 Too Many Requests");
+        PodFailure failure = diagnose().orElseThrow();
+        assertEquals(ProblemCode.IMAGE_RATE_LIMITED, failure.problem().code());
+        assertEquals(
+                Map.of("image", "docker.io/rancher/mirrored-pause:3.6", "node", "node2"),
+                failure.problem().args());
+        assertFalse(failure.permanent());
+    }
+
+    @Test
+    void ignoresUnrelatedAndStaleEvents() throws Exception {
+        putEvent("b", "2026-11-22T20:00:00Z", "no");
+        putWaitingPod("ContainerCreating", "");
+        assertEquals(Optional.empty(), diagnose());
+        putEvent("a", "2026-11-22T20:00:00Z", "no");
+        putPod(
+                "a",
+                "traefik",
+                "{containerStatuses: [{name: traefik, restartCount: 0, state: {running: {startedAt: now}}}]}");
+        assertEquals(Optional.empty(), diagnose());
+    }
+
+    @Test
+    void ignoresUnrelatedReadyAndStartingPods() throws Exception {
+        putPod(
+                "a",
+                "other",
+                "{containerStatuses: [{name: other, state: {waiting: {reason: ImagePullBackOff, message: not found}}}]}");
+        putPod(
+                "b",
+                "traefik",
+                "{containerStatuses: [{name: traefik, restartCount: 0, state: {waiting: {reason: ContainerCreating}}}]}");
+        putPod(
+                "c",
+                "traefik",
+                "{conditions: [{type: Ready, status: \"True\"}], containerStatuses: [{name: old, state: {waiting: {reason: ImagePullBackOff, message: not found}}}]}");
+        assertEquals(List.of(), diagnose().stream().toList());
+    }
+}

@@ -1,0 +1,152 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.manifest;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.context.GitOpsRepository;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PrunePlanTest {
+    private static final ObjectRef ISSUER = AcmeIssuerManifests.PRODUCTION;
+    private static final ObjectRef APPLICATION = ArgoCdManifests.application("cert-manager");
+    private static final Map<String, Object> HEARTH_LABELS = Map.of("app.kubernetes.io/managed-by", "hearth");
+    private final FakeManifestApi cluster = new FakeManifestApi();
+
+    private KubernetesObjects objects() throws Exception {
+        return cluster.ports().openApiAtVip(FakeManifestApi.spec(), cluster).objects();
+    }
+
+    private PrunePlan prunePlan() throws Exception {
+        return PrunePlan.of(List.of(ISSUER), objects(), cluster.gitOps());
+    }
+
+    private List<String> changes() throws Exception {
+        return prunePlan().changes().stream()
+                .map(change -> change.verb() + " " + change.subject() + " " + change.target())
+                .toList();
+    }
+
+    private void trackIssuer(boolean prunable) {
+        cluster.putLive(
+                ISSUER,
+                Map.of(
+                        "metadata",
+                        Map.of(
+                                "labels",
+                                HEARTH_LABELS,
+                                "annotations",
+                                Map.of("argocd.argoproj.io/tracking-id", "cert-manager:x"))));
+        cluster.putLive(
+                APPLICATION,
+                Map.of(
+                        "spec",
+                        Map.of("syncPolicy", Map.of("automated", Map.of("prune", false))),
+                        "status",
+                        Map.of(
+                                "resources",
+                                List.of(
+                                        Map.of(
+                                                "kind",
+                                                ISSUER.kind(),
+                                                "name",
+                                                ISSUER.name(),
+                                                "status",
+                                                prunable ? "OutOfSync" : "Synced",
+                                                "requiresPruning",
+                                                prunable),
+                                        Map.of("kind", ISSUER.kind(), "name", "another", "status", "Synced"),
+                                        Map.of(
+                                                "kind",
+                                                ISSUER.kind(),
+                                                "name",
+                                                ISSUER.name(),
+                                                "namespace",
+                                                "another",
+                                                "status",
+                                                "Synced")))));
+    }
+
+    @Test
+    void ignoresMissingAndForeignObjects() throws Exception {
+        assertEquals(List.of(), changes());
+        cluster.putLive(ISSUER, Map.of("metadata", Map.of("labels", Map.of("app", "mine"))));
+        assertEquals(List.of(), changes());
+        cluster.putLive(
+                ISSUER,
+                Map.of(
+                        "metadata",
+                        Map.of("labels", HEARTH_LABELS, "managedFields", List.of(Map.of("manager", "kubectl")))));
+        assertEquals(List.of(), changes(), "a label can be copied");
+        cluster.putLive(
+                ISSUER,
+                Map.of(
+                        "metadata",
+                        Map.of(
+                                "labels",
+                                HEARTH_LABELS,
+                                "managedFields",
+                                List.of(Map.of("manager", "kubectl"), Map.of("manager", "hearth")))));
+        assertEquals(List.of("REMOVE " + ISSUER + " cluster"), changes());
+    }
+
+    @Test
+    void deletesUntrackedObjectImmediately() throws Exception {
+        cluster.putLive(ISSUER, Map.of("metadata", Map.of("labels", HEARTH_LABELS)));
+        prunePlan().execute(objects(), cluster.gitOps(), cluster);
+        assertEquals(List.of("delete " + ISSUER), cluster.events);
+    }
+
+    @Test
+    void removesFileFirstAndDeletesObjectOncePrunable() throws Exception {
+        trackIssuer(false);
+        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
+        assertEquals(List.of("REMOVE " + ISSUER + " repository", "REMOVE " + ISSUER + " cluster"), changes());
+        cluster.onPause = () -> trackIssuer(true);
+        prunePlan().execute(objects(), cluster.gitOps(), cluster);
+        assertEquals(List.of("unwrite " + ISSUER, "sleep", "delete " + ISSUER), cluster.events);
+        assertEquals(List.of(APPLICATION), cluster.annotated, "it is asked to look");
+    }
+
+    @Test
+    void deletesDirectlyWithoutAutoSync() throws Exception {
+        trackIssuer(false);
+        cluster.putLive(APPLICATION, Map.of("spec", Map.of("syncPolicy", Map.of())));
+        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
+        assertEquals(List.of("REMOVE " + ISSUER + " cluster"), changes());
+        prunePlan().execute(objects(), cluster.gitOps(), cluster);
+        assertEquals(List.of("delete " + ISSUER), cluster.events);
+    }
+
+    @Test
+    void stopsWaitingForUnresponsiveArgoCd() throws Exception {
+        trackIssuer(false);
+        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
+        cluster.onPause = () -> {
+            if (cluster.events.size() > 100) {
+                throw new AssertionError("waits for ever");
+            }
+        };
+        prunePlan().execute(objects(), cluster.gitOps(), cluster);
+        assertEquals("delete " + ISSUER, cluster.events.getLast());
+        assertEquals(60, cluster.events.stream().filter("sleep"::equals).count(), "two minutes");
+    }
+
+    @Test
+    void keepsObjectWhoseFileUserChanged() throws Exception {
+        trackIssuer(false);
+        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.USER_MODIFIED);
+        assertEquals(List.of(), changes());
+        assertEquals(List.of(ISSUER.toString()), prunePlan().userModified());
+        cluster.putLive(
+                APPLICATION,
+                Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", false, "enabled", false)))));
+        assertEquals(List.of(), changes(), "switched off for a while");
+        assertEquals(List.of(ISSUER.toString()), prunePlan().userModified());
+    }
+}

@@ -1,0 +1,391 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.PrivateCaManifests;
+import dev.hearth.manifest.SealedSecretsManifests;
+import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.provision.context.FakeCluster;
+import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.sealing.SealingKey;
+import dev.hearth.sealing.SealingKeyFixtures;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WriteRecoveryKitStepTest {
+    private static final Path FILE = Path.of("/home/me/home.kit.age");
+    private static final Map<String, String> ACTIVE = Map.of(SealedSecretsManifests.KEY_LABEL, "active");
+
+    @TempDir
+    Path folder;
+
+    private final FakeCluster cluster = new FakeCluster();
+
+    @BeforeEach
+    void setUpClusterWithKey() {
+        cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
+        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("canary-passphrase"));
+    }
+
+    @Test
+    void writesKitOnceAndVerifiesItOnEveryProbe() throws Exception {
+        Files.writeString(folder.resolve("draft.yaml"), "name: home\n");
+        Step step = step("USB stick");
+        assertEquals(
+                "absent",
+                assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster)).reason());
+        assertTrue(step.isLocalPreparation(), "another computer may have written it");
+        step.apply(cluster);
+        assertFalse(step.isLocalPreparation(), "here it would be missed");
+        ProbeResult.Satisfied verified = assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
+        assertEquals("1/1 sealing keys open a test value, copy at USB stick", verified.evidence());
+        Map<String, Secret> kit = kit();
+        assertEquals(
+                List.of(
+                        OpenedRecoveryKit.INSTRUCTIONS,
+                        OpenedRecoveryKit.PLAN,
+                        OpenedRecoveryKit.SEALING_KEYS,
+                        OpenedRecoveryKit.TOKEN),
+                kit.keySet().stream().sorted().toList());
+        assertEquals(FakeCluster.TOKEN, kit.get(OpenedRecoveryKit.TOKEN));
+        assertEquals(Secret.of("name: home\n"), kit.get(OpenedRecoveryKit.PLAN));
+        String readme =
+                Objects.requireNonNull(kit.get(OpenedRecoveryKit.INSTRUCTIONS)).revealText();
+        assertTrue(readme.contains("Kept at: USB stick") && readme.contains("age -d -o kit.zip home.kit.age"), readme);
+        assertFalse(readme.contains("{"), readme);
+        assertFalse(cluster.log.toString().contains("canary"));
+    }
+
+    @Test
+    void tracksVerifiedKitLikeWrittenKit() throws Exception {
+        Step step = step("desk");
+        step.apply(cluster);
+        for (String how : List.of("opened", "known")) {
+            Files.delete(folder.resolve("recovery-kit-written"));
+            assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
+            assertFalse(step.isLocalPreparation(), how);
+        }
+    }
+
+    @Test
+    void renewedKeyMakesKitStaleAndIsRetained() throws Exception {
+        Step step = step("desk");
+        step.apply(cluster);
+        KubernetesManifest renewed = SealedSecretsManifests.key(SealingKeyFixtures.newer());
+        cluster.put(renewed);
+        assertEquals(
+                "stale: sealing keys 1/2",
+                assertInstanceOf(ProbeResult.Drifted.class, step.probe(cluster)).reason());
+        step.apply(cluster);
+        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
+        cluster.objects.remove(renewed.ref());
+        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
+        step.apply(cluster);
+        assertEquals(2, objects(OpenedRecoveryKit.SEALING_KEYS).size(), "what the cluster lost is kept");
+        assertTrue(
+                Objects.requireNonNull(kit().get(OpenedRecoveryKit.SEALING_KEYS))
+                        .revealText()
+                        .contains("\nkind: \"List\"\n"),
+                "kubeseal takes no file of several documents");
+    }
+
+    @Test
+    void includesKeysFromAnyNamespace() throws Exception {
+        Step step = step("desk");
+        step.apply(cluster);
+        SealingKey key = SealingKeyFixtures.newer();
+        cluster.put(SealedSecretsManifests.plainSecret(
+                new ObjectRef("v1", "Secret", "sealed-secrets", "moved"),
+                "kubernetes.io/tls",
+                ACTIVE,
+                Map.of("tls.crt", Secret.of(key.certificate().pem()), "tls.key", key.privateKey())));
+        assertInstanceOf(ProbeResult.Drifted.class, step.probe(cluster));
+    }
+
+    @Test
+    void detectsKitWithWrongOrDamagedKey() throws Exception {
+        Step step = step("desk");
+        step.apply(cluster);
+        Map<String, Secret> broken = new java.util.HashMap<>(kit());
+        broken.put(
+                OpenedRecoveryKit.SEALING_KEYS,
+                Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
+        cluster.kits.put(FILE, broken);
+        assertEquals(
+                "stale: sealing keys 0/1",
+                assertInstanceOf(ProbeResult.Drifted.class, step.probe(cluster)).reason());
+        broken.put(OpenedRecoveryKit.SEALING_KEYS, Secret.of("- canary: ["));
+        assertEquals(ProblemCode.KIT_DAMAGED, applyAndProbeFailure(step));
+    }
+
+    @Test
+    void completeKitIncludesAcmeAccounts() throws Exception {
+        step("desk").apply(cluster);
+        cluster.put(YamlDocuments.toManifest(YamlDocuments.parse("""
+                apiVersion: cert-manager.io/v1
+                kind: ClusterIssuer
+                metadata: {name: letsencrypt-production}
+                spec: {acme: {privateKeySecretRef: {name: production-account}}}
+                """).getFirst()));
+        assertInstanceOf(
+                ProbeResult.Satisfied.class,
+                completeStep().probe(cluster),
+                "an account that is not made yet is nothing to wait for");
+        ObjectRef account = new ObjectRef("v1", "Secret", "cert-manager", "production-account");
+        cluster.put(SealedSecretsManifests.plainSecret(
+                account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account"))));
+        assertInstanceOf(ProbeResult.Satisfied.class, step("desk").probe(cluster));
+        assertEquals(
+                "stale: issuers.yaml",
+                assertInstanceOf(ProbeResult.Drifted.class, completeStep().probe(cluster))
+                        .reason());
+        completeStep().apply(cluster);
+        assertInstanceOf(ProbeResult.Satisfied.class, completeStep().probe(cluster));
+        step("desk").apply(cluster);
+        assertInstanceOf(
+                ProbeResult.Satisfied.class, completeStep().probe(cluster), "the first step takes nothing out");
+    }
+
+    /** A new CA would have to be installed on every device manually. */
+    @Test
+    void completeKitIncludesPrivateCa() throws Exception {
+        step("desk").apply(cluster);
+        PrivateCaManifests.manifests("home").forEach(cluster::put);
+        cluster.put(SealedSecretsManifests.plainSecret(
+                PrivateCaManifests.SECRET,
+                "kubernetes.io/tls",
+                Map.of(),
+                Map.of("tls.key", Secret.of("canary authority"))));
+        assertEquals(
+                "stale: issuers.yaml",
+                assertInstanceOf(ProbeResult.Drifted.class, completeStep().probe(cluster))
+                        .reason());
+        completeStep().apply(cluster);
+        assertEquals(
+                List.of(PrivateCaManifests.SECRET),
+                objects(OpenedRecoveryKit.ISSUERS).stream()
+                        .map(KubernetesManifest::ref)
+                        .toList());
+
+        // A CA of the user's that renews itself, such as one for webhooks.
+        cluster.put(YamlDocuments.toManifest(YamlDocuments.parse("""
+                apiVersion: cert-manager.io/v1
+                kind: Issuer
+                metadata: {name: webhooks, namespace: shop}
+                spec: {ca: {secretName: webhook-ca}}
+                """).getFirst()));
+        cluster.put(SealedSecretsManifests.plainSecret(
+                new ObjectRef("v1", "Secret", "shop", "webhook-ca"),
+                "kubernetes.io/tls",
+                Map.of(),
+                Map.of("tls.key", Secret.of("canary of this month"))));
+        assertInstanceOf(ProbeResult.Satisfied.class, completeStep().probe(cluster));
+    }
+
+    @Test
+    void completeKitIncludesAcmeCertificateAndIgnoresRenewal() throws Exception {
+        completeStep().apply(cluster);
+        cluster.put(certificate("hearth-ca", "canary of our own"));
+        assertInstanceOf(
+                ProbeResult.Satisfied.class, completeStep().probe(cluster), "who has the authority needs no copy");
+        cluster.put(certificate(AcmeIssuerManifests.PRODUCTION.name(), "canary first"));
+        assertEquals(
+                "stale: certificate.yaml",
+                assertInstanceOf(ProbeResult.Drifted.class, completeStep().probe(cluster))
+                        .reason());
+        completeStep().apply(cluster);
+        assertEquals(
+                AcmeIssuerManifests.PRODUCTION.name(),
+                YamlDocuments.mappingAt(
+                                YamlDocuments.mutableContent(
+                                        objects(OpenedRecoveryKit.CERTIFICATE).getFirst()),
+                                "metadata",
+                                "annotations")
+                        .get(CertManagerManifests.ISSUER_NAME),
+                "cert-manager goes by it");
+        cluster.put(certificate(AcmeIssuerManifests.PRODUCTION.name(), "canary renewed"));
+        assertInstanceOf(ProbeResult.Satisfied.class, completeStep().probe(cluster));
+    }
+
+    private static KubernetesManifest certificate(String issuer, String key) {
+        Map<String, Object> secret = YamlDocuments.mutableContent(SealedSecretsManifests.plainSecret(
+                TraefikManifests.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of(key))));
+        YamlDocuments.mappingAt(secret, "metadata", "annotations")
+                .putAll(Map.of(CertManagerManifests.ISSUER_NAME, issuer, "example.com/other", "not ours"));
+        return YamlDocuments.toManifest(secret);
+    }
+
+    /** "Start from this kit" with the same file rewrites the kit before cert-manager is installed. */
+    @Test
+    void retainsAccountNotYetInCluster() throws Exception {
+        ObjectRef account = new ObjectRef("v1", "Secret", "cert-manager", "letsencrypt-production-account");
+        KubernetesManifest kept = SealedSecretsManifests.plainSecret(
+                account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account")));
+        for (String name : List.of(OpenedRecoveryKit.ISSUERS, "acme-accounts.yaml")) {
+            cluster.kits.put(
+                    FILE,
+                    Map.of(
+                            OpenedRecoveryKit.TOKEN,
+                            Secret.of("K10bbbb::server:old"),
+                            OpenedRecoveryKit.SEALING_KEYS,
+                            Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.upstream())
+                                    .yaml()),
+                            name,
+                            Secret.of(kept.yaml())));
+            step("desk").apply(cluster);
+            assertEquals(List.of(kept), objects(OpenedRecoveryKit.ISSUERS), name);
+            assertEquals(FakeCluster.TOKEN, kit().get(OpenedRecoveryKit.TOKEN));
+        }
+    }
+
+    @Test
+    void namesStaleSupportingFiles() throws Exception {
+        step("desk").apply(cluster);
+        assertEquals(
+                "stale: README.txt",
+                assertInstanceOf(ProbeResult.Drifted.class, step("safe").probe(cluster))
+                        .reason());
+        cluster.outputs = cluster.outputs.with(OutputKeys.TOKEN, Secret.of("K10aaaa::server:another"));
+        assertEquals(
+                "stale: server-token",
+                assertInstanceOf(ProbeResult.Drifted.class, step("desk").probe(cluster))
+                        .reason());
+    }
+
+    @Test
+    void reportsWhenNoCopyLocationIsNoted() throws Exception {
+        Step step = step("");
+        step.apply(cluster);
+        assertTrue(assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster))
+                .evidence()
+                .endsWith(", no copy noted"));
+    }
+
+    @Test
+    void writesNothingWithMissingOrWrongPassphrase() throws Exception {
+        Step step = step("desk");
+        cluster.secrets.clear();
+        assertEquals("absent", step.probe(cluster).summary(), "a kit that was deleted is no missing passphrase");
+        assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
+        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of(""));
+        assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
+        assertEquals(Map.of(), cluster.kits);
+        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("first"));
+        step.apply(cluster);
+        Map<String, Secret> before = kit();
+        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("canary second"));
+        assertEquals(ProblemCode.KIT_PASSPHRASE_WRONG, applyAndProbeFailure(step));
+        assertEquals(before, kit());
+    }
+
+    @Test
+    void verifiedKitNeedsNoPassphraseUntilChange() throws Exception {
+        Step step = step("desk");
+        step.apply(cluster);
+        step.probe(cluster);
+        cluster.secrets.clear();
+        assertEquals(
+                "1/1 sealing keys proved before, unchanged, copy at desk",
+                assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster))
+                        .evidence());
+        cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
+        assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the cluster has a key more");
+        cluster.objects.remove(
+                SealedSecretsManifests.key(SealingKeyFixtures.newer()).ref());
+        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
+        Map<String, Secret> another = new java.util.HashMap<>(kit());
+        another.remove(OpenedRecoveryKit.PLAN);
+        another.put(OpenedRecoveryKit.INSTRUCTIONS, Secret.of("another"));
+        cluster.kits.put(FILE, another);
+        assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the file is another");
+    }
+
+    @Test
+    void reportsFullDisk() {
+        cluster.diskFull = true;
+        ProblemException thrown =
+                assertThrows(ProblemException.class, () -> step("desk").apply(cluster));
+        assertEquals(ProblemCode.KIT_UNWRITABLE, thrown.problem().code());
+        assertFalse(thrown.toString().contains("canary"));
+    }
+
+    @Test
+    void keepsOtherClustersKitUntilItsKeysAreRestored() throws Exception {
+        Map<String, Secret> other = Map.of(
+                OpenedRecoveryKit.TOKEN,
+                Secret.of("K10bbbb::server:x"),
+                OpenedRecoveryKit.SEALING_KEYS,
+                Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
+        cluster.kits.put(FILE, other);
+        assertEquals(ProblemCode.KIT_OF_OTHER_CLUSTER, applyAndProbeFailure(step("desk")));
+        assertEquals(other, kit());
+        cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
+        assertInstanceOf(ProbeResult.Drifted.class, step("desk").probe(cluster));
+        step("desk").apply(cluster);
+        assertInstanceOf(ProbeResult.Satisfied.class, step("desk").probe(cluster));
+    }
+
+    private ProblemCode applyAndProbeFailure(Step step) {
+        ProblemException onApply = assertThrows(ProblemException.class, () -> step.apply(cluster));
+        ProblemException onProbe = assertThrows(ProblemException.class, () -> step.probe(cluster));
+        assertEquals(onApply.problem().code(), onProbe.problem().code());
+        assertFalse((onApply + "" + onApply.getCause() + onProbe).contains("canary"), onProbe.toString());
+        return onProbe.problem().code();
+    }
+
+    private ProblemCode applyFailure(Step step) {
+        return assertThrows(ProblemException.class, () -> step.apply(cluster))
+                .problem()
+                .code();
+    }
+
+    private List<KubernetesManifest> objects(String file) {
+        return YamlDocuments.parse(Objects.requireNonNull(kit().get(file)).revealText()).stream()
+                .map(YamlDocuments::toManifest)
+                .toList();
+    }
+
+    private Map<String, Secret> kit() {
+        return Objects.requireNonNull(cluster.kits.get(FILE));
+    }
+
+    private Step step(String keptAt) {
+        ClusterSpec spec = FakeCluster.spec(new ClusterDraft.Recovery(FILE.toString(), keptAt, ""));
+        return RecoverySteps.initialKitStep(spec, platform(spec), cluster.ports(), cluster.recoveryStorage(folder));
+    }
+
+    private Step completeStep() {
+        ClusterSpec spec = FakeCluster.spec(new ClusterDraft.Recovery(FILE.toString(), "desk", ""));
+        return RecoverySteps.completeKitStep(
+                spec, platform(spec), List.of(), cluster.ports(), cluster.recoveryStorage(folder));
+    }
+
+    private static PlatformSpec platform(ClusterSpec spec) {
+        return Objects.requireNonNull(spec.platform());
+    }
+}

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.plan.ProbeResult;
+import org.junit.jupiter.api.Test;
+
+class CheckUnplannedNodesStepTest {
+    private final FakeRemovalCluster cluster = new FakeRemovalCluster(3);
+
+    @Test
+    void reportsNodeMissingFromPlan() throws Exception {
+        cluster.markRunning("node1");
+        assertEquals(
+                "3 nodes, all in the plan",
+                assertInstanceOf(
+                                ProbeResult.Satisfied.class,
+                                new CheckUnplannedNodesStep(cluster.fullSpec(), cluster.ports()).probe(cluster))
+                        .evidence());
+        Problem problem = assertInstanceOf(
+                        ProbeResult.Impossible.class,
+                        new CheckUnplannedNodesStep(cluster.remainingSpec(), cluster.ports()).probe(cluster))
+                .problem();
+        assertEquals(ProblemCode.NODES_OUTSIDE_PLAN, problem.code());
+        assertEquals("node3 192.168.5.13", problem.args().get("found"));
+    }
+
+    @Test
+    void continuesWhenClusterIsUnreachable() throws Exception {
+        assertEquals(
+                "no server says which nodes there are: not known beside node1, node2",
+                assertInstanceOf(
+                                ProbeResult.Satisfied.class,
+                                new CheckUnplannedNodesStep(cluster.remainingSpec(), cluster.ports()).probe(cluster))
+                        .evidence());
+    }
+}

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.removal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.provision.step.StepIds;
+import org.junit.jupiter.api.Test;
+
+class UpdatePlanFileStepTest {
+    /** Otherwise a cluster that is degraded for another reason would keep the node in the plan forever. */
+    @Test
+    void updatesPlanEvenIfVerificationFails() {
+        FakeRemovalCluster cluster = new FakeRemovalCluster(3);
+        Plan plan = RemovalPlanFactory.removeNodePlan(
+                cluster.remainingSpec(),
+                new NodeRemoval(cluster.departingNode(), new AcceptedRisks(true, false), new FakeInventory()),
+                cluster.ports());
+        assertTrue(dependsOn(plan, RemovalStepIds.DELETE_NODE)
+                && dependsOn(plan, RemovalStepIds.uninstall(cluster.departingNode())));
+        assertFalse(dependsOn(plan, StepIds.VERIFY));
+        assertEquals(RemovalStepIds.PLAN_FILE, plan.info(plan.size() - 1).id(), "last all the same");
+    }
+
+    private static boolean dependsOn(Plan plan, StepId prerequisite) {
+        return plan.requiresSuccess(
+                plan.ordinal(RemovalStepIds.PLAN_FILE).orElseThrow(),
+                plan.ordinal(prerequisite).orElseThrow());
+    }
+
+    private static final class FakeInventory implements NodeInventory {
+        @Override
+        public String location() {
+            return "home.yaml";
+        }
+
+        @Override
+        public boolean containsNode(String node) {
+            return true;
+        }
+
+        @Override
+        public boolean removeNode(String node) {
+            return true;
+        }
+    }
+}

@@ -1,0 +1,347 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.execution.Engine;
+import dev.hearth.engine.execution.InMemoryJournal;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunLimits;
+import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.port.GitRemote;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.BootstrapPlanFactory;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fault.SimulatedFault;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests a complete build on the simulated homelab, ending with Argo CD syncing from the repository that Hearth wrote.
+ */
+@Timeout(180)
+class SimulatedGitOpsIT {
+    private static final String CA = "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----";
+
+    @TempDir
+    Path folder;
+
+    private String ca = CA;
+    private final List<RunEvent> events = new CopyOnWriteArrayList<>();
+    private List<ClusterDraft.Service> services = List.of();
+    private Optional<ClusterDraft.Certificates> certificates = Optional.empty();
+    private SimulatedHomelab homelab;
+    private Releases releases = SimulatorFixtures.RELEASES;
+
+    @BeforeEach
+    void setUp() throws Exception {
+        homelab = new SimulatedHomelab(new FastForwardClock(), folder, SimulatorFixtures.RELEASES);
+        for (NodeSpec node : spec("ssh").nodes()) {
+            homelab.hosts().pin(node.access(), homelab.hosts().fetchHostKey(node.access()));
+        }
+    }
+
+    @Test
+    void enablesGitOpsIdempotentlyAndWritesLaterChangesToGit() throws Exception {
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        Map<String, String> files = files();
+        assertEquals(
+                Set.of(
+                        "apps/manifests/argocd.yaml",
+                        "apps/manifests/cert-manager.yaml",
+                        "apps/manifests/metallb.yaml",
+                        "apps/manifests/root.yaml",
+                        "apps/manifests/sealed-secrets.yaml",
+                        "apps/manifests/traefik.yaml"),
+                files.keySet().stream()
+                        .filter(path -> path.startsWith("apps/manifests/"))
+                        .collect(Collectors.toSet()));
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            if (file.getKey().endsWith(".yaml")) {
+                KubernetesManifest manifest = YamlDocuments.toManifest(
+                        YamlDocuments.parse(file.getValue()).getFirst());
+                assertTrue(objects().get(manifest.ref()).isPresent(), file.getKey());
+                assertFalse(
+                        manifest.ref().kind().equals("Secret")
+                                && manifest.yaml().contains("data:"),
+                        "in the clear: " + file.getKey());
+                assertFalse(manifest.ref().name().contains("kube-vip"), file.getKey());
+            }
+        }
+        assertEquals(
+                1,
+                files.keySet().stream()
+                        .filter(path -> path.startsWith("apps/argocd/sealedsecret-argocd-hearth-repository-"))
+                        .count());
+        assertFalse(files.containsKey("apps/argocd/configmap-argocd-hearth-proof.yaml"));
+        assertTrue(objects()
+                .get(new ObjectRef("v1", "ConfigMap", "argocd", "hearth-proof"))
+                .isEmpty());
+        assertTrue(objects().get(ArgoCdManifests.INITIAL_PASSWORD).isEmpty());
+        assertEquals("practice-Xk3v", Files.readString(folder.resolve("argocd-admin-password")));
+
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+        assertPlanChangeGoesThroughGit();
+    }
+
+    private void assertPlanChangeGoesThroughGit() throws Exception {
+        services = List.of(new ClusterDraft.Service("nas", "192.168.5.30", "5000", ""));
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        services = List.of(new ClusterDraft.Service("nas", "192.168.5.31", "5001", ""));
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        // Check only the service's own files, because random sealed bytes occasionally contain any four digits.
+        String written = files().entrySet().stream()
+                .filter(file -> file.getKey().contains("nas"))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining());
+        assertTrue(written.contains("5001"), written);
+        assertFalse(written.contains("5000"), written);
+        assertFalse(
+                files().keySet().stream().anyMatch(path -> path.contains("endpointslice")),
+                "Argo CD would not bring it");
+        assertTrue(objects()
+                .list("discovery.k8s.io/v1", "EndpointSlice", "", "")
+                .toString()
+                .contains("192.168.5.31"));
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+    }
+
+    /** This workstation still has the versions that the cluster was built with. */
+    @Test
+    void doesNotRevertUpgradeFromOtherWorkstation() throws Exception {
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        Releases old = releases;
+        Map<String, Releases.Component> others = new HashMap<>(old.components());
+        others.put(
+                "traefik",
+                new Releases.Component(
+                        "v3.8.0",
+                        "docker.io/library/traefik:v3.8.0",
+                        old.component("traefik").files()));
+        releases = new Releases(old.k3s(), new Releases.KubeVip("v1.3.0", "ghcr.io/kube-vip/kube-vip:v1.3.0"), others);
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        assertTrue(
+                appliedSteps().containsAll(List.of("cluster/kube-vip", "cluster/traefik")),
+                () -> appliedSteps().toString());
+        Map<String, String> upgraded = files();
+        assertTrue(upgraded.toString().contains("traefik:v3.8.0"));
+
+        releases = old;
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+        assertEquals(upgraded, files());
+    }
+
+    @Test
+    void changedGitHostKeyFailsBeforeGitOpsIsEnabled() throws Exception {
+        homelab.setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, true);
+        assertEquals(RunEvent.Outcome.FAILED, apply("ssh"));
+        assertEquals(
+                List.of(ProblemCode.GIT_HOST_KEY_CHANGED),
+                events.stream()
+                        .filter(RunEvent.StepFailed.class::isInstance)
+                        .map(event -> ((RunEvent.StepFailed) event).problem().code())
+                        .toList());
+        assertTrue(objects().get(ArgoCdManifests.application("root")).isEmpty());
+        homelab.setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, false);
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+    }
+
+    @Test
+    void installsArgoCdWithoutApplicationsWhenPlanHasNoRepository() throws Exception {
+        assertEquals(RunEvent.Outcome.READY, apply("none"), this::describeFailures);
+        assertTrue(objects().get(ArgoCdManifests.SERVER).isPresent());
+        assertEquals(List.of(), objects().list("argoproj.io/v1alpha1", "Application", "", ""));
+    }
+
+    @Test
+    void prunesRemovedObjectsButKeepsUserEdits() throws Exception {
+        homelab.secrets().put(SecretRef.dnsCredential(), Secret.of("practice-credential"));
+        certificates = Optional.of(new ClusterDraft.Certificates(
+                "home.example.com",
+                "",
+                "route53",
+                new ClusterDraft.Route53("AKIAIOSFODNN7EXAMPLE", "", ""),
+                ClusterDraft.Rfc2136.empty()));
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        String issuer = "apps/cert-manager/clusterissuer-letsencrypt-production.yaml";
+        String credential = "apps/cert-manager/sealedsecret-cert-manager-dns-credential.yaml";
+        assertTrue(files().keySet().containsAll(List.of(issuer, credential)), () -> "both are in Git");
+        try (GitRemote git = homelab.git()
+                .open(Objects.requireNonNull(spec("ssh").platform()).git(), folder)) {
+            git.commit(
+                    "main",
+                    Map.of(
+                            "apps/cert-manager/clusterissuer-letsencrypt-staging.yaml",
+                            files().get("apps/cert-manager/clusterissuer-letsencrypt-staging.yaml") + "# mine\n"),
+                    List.of(),
+                    "by hand");
+        }
+        certificates = Optional.empty();
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        List<String> changes = events.stream()
+                .filter(event -> event instanceof RunEvent.StepActing acting
+                        && acting.step().value().equals("cluster/left-behind"))
+                .flatMap(event -> ((RunEvent.StepActing) event).changes().stream())
+                .map(change -> change.verb() + " " + change.subject() + " " + change.target())
+                .toList();
+        assertTrue(
+                changes.containsAll(List.of(
+                        "REMOVE ClusterIssuer letsencrypt-production repository",
+                        "REMOVE ClusterIssuer letsencrypt-production cluster",
+                        "REMOVE SealedSecret cert-manager/dns-credential repository",
+                        "REMOVE SealedSecret cert-manager/dns-credential cluster")),
+                changes::toString);
+        assertTrue(
+                files().keySet().stream().noneMatch(path -> path.equals(issuer) || path.equals(credential)),
+                () -> "removed from Git");
+        assertFalse(files().get(".hearth").contains(issuer), "and from the record of what Hearth wrote");
+        assertTrue(objects().get(AcmeIssuerManifests.PRODUCTION).isEmpty());
+        assertTrue(objects()
+                .get(new ObjectRef("bitnami.com/v1alpha1", "SealedSecret", "cert-manager", "dns-credential"))
+                .isEmpty());
+        assertTrue(
+                files().get("apps/cert-manager/clusterissuer-letsencrypt-staging.yaml")
+                        .endsWith("# mine\n"),
+                "what the owner changed is theirs");
+        assertTrue(objects().get(AcmeIssuerManifests.STAGING).isPresent());
+
+        assertEquals(RunEvent.Outcome.READY, apply("ssh"), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+    }
+
+    @Test
+    void argoCdTrustsPrivateCaOfGitHost() throws Exception {
+        homelab.secrets().put(SecretRef.gitToken(), Secret.of("practice-token"));
+        assertEquals(RunEvent.Outcome.READY, apply("https"), this::describeFailures);
+        ObjectRef trustedCerts = new ObjectRef("v1", "ConfigMap", "argocd", "argocd-tls-certs-cm");
+        assertEquals(
+                Map.of("git.home", CA),
+                objects().get(trustedCerts).orElseThrow().stringMap("data"));
+        assertTrue(files().get("apps/argocd/configmap-argocd-argocd-tls-certs-cm.yaml")
+                .contains("git.home"));
+        assertEquals(RunEvent.Outcome.READY, apply("https"), this::describeFailures);
+        assertEquals(List.of(), appliedSteps());
+    }
+
+    @Test
+    void keepsUserAddedTrustedHosts() throws Exception {
+        homelab.secrets().put(SecretRef.gitToken(), Secret.of("practice-token"));
+        assertEquals(RunEvent.Outcome.READY, apply("https"), this::describeFailures);
+        ObjectRef trustedCerts = new ObjectRef("v1", "ConfigMap", "argocd", "argocd-tls-certs-cm");
+        homelab.forceApply(
+                new KubernetesManifest(
+                        trustedCerts,
+                        "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: argocd-tls-certs-cm\n  namespace: argocd\ndata:\n  git.work: PEM\n"),
+                "ann");
+        assertEquals(RunEvent.Outcome.READY, apply("https"), this::describeFailures);
+        assertEquals(List.of(), appliedSteps(), "another key is no difference");
+        assertEquals(
+                Map.of("git.home", CA, "git.work", "PEM"),
+                objects().get(trustedCerts).orElseThrow().stringMap("data"));
+
+        ca = CA.replace("MIIB", "MIIC");
+        assertEquals(RunEvent.Outcome.READY, apply("https"), this::describeFailures);
+        assertEquals(
+                Map.of("git.home", ca, "git.work", "PEM"),
+                objects().get(trustedCerts).orElseThrow().stringMap("data"));
+    }
+
+    private Map<String, String> files() throws Exception {
+        try (GitRemote git = homelab.git()
+                .open(Objects.requireNonNull(spec("ssh").platform()).git(), folder)) {
+            return git.files("main");
+        }
+    }
+
+    private KubernetesObjects objects() throws Exception {
+        return homelab.apis()
+                .open("192.168.5.200", homelab.kubeconfigs().load(folder.resolve("kubeconfig")))
+                .objects();
+    }
+
+    private ClusterSpec spec(String git) {
+        ClusterDraft draft = homelab.draft();
+        draft = draft.withPlatform(draft.platform()
+                .withScope("platform")
+                .withGit(new ClusterDraft.Git(
+                        git,
+                        switch (git) {
+                            case "ssh" -> "git@git.home:home.git";
+                            case "https" -> "https://git.home:8443/home.git";
+                            default -> "";
+                        },
+                        "",
+                        "",
+                        "",
+                        git.equals("https") ? ca : ""))
+                .withServices(services));
+        if (certificates.isPresent()) {
+            draft = draft.withPlatform(draft.platform().withCertificates(certificates.get()));
+        }
+        ClusterDraft finalDraft = draft;
+        return Objects.requireNonNull(
+                ClusterDraftValidator.validate(draft).spec(),
+                () -> ClusterDraftValidator.validate(finalDraft).problems().toString());
+    }
+
+    private RunEvent.Outcome apply(String git) throws Exception {
+        events.clear();
+        StepPorts ports = new StepPorts(
+                homelab.hosts(),
+                homelab.apis(),
+                homelab.artifacts(),
+                homelab.network(),
+                homelab.kubeconfigs(),
+                folder.resolve("kubeconfig"));
+        Plan plan = BootstrapPlanFactory.plan(
+                spec(git), releases, ports, SimulatorFixtures.externalServices(homelab, folder));
+        return new Engine(homelab.clock(), RunLimits.defaults())
+                .start(plan, RunEvent.Mode.APPLY, new InMemoryJournal(), entry -> events.add(entry.event()), line -> {})
+                .await();
+    }
+
+    private List<String> appliedSteps() {
+        return events.stream()
+                .filter(RunEvent.StepActing.class::isInstance)
+                .map(event -> ((RunEvent.StepActing) event).step().value())
+                .toList();
+    }
+
+    private String describeFailures() {
+        return events.stream()
+                .filter(RunEvent.StepFailed.class::isInstance)
+                .toList()
+                .toString();
+    }
+}

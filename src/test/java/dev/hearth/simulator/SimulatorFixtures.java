@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.simulator;
+
+import dev.hearth.domain.release.Arch;
+import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.preflight.DnsCredentialVerifier;
+import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.RecoveryStorage;
+import dev.hearth.sealing.SealingKey;
+import dev.hearth.support.VerificationCache;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Releases and services for tests on the simulated homelab. */
+public final class SimulatorFixtures {
+    public static final Releases RELEASES = new Releases(
+            new Releases.K3s(
+                    "v1.36.3+k3s1",
+                    new ReleaseFile("k3s install script", "https://get.k3s.io/install.sh", null, null),
+                    Map.of(
+                            Arch.AMD64,
+                            new ReleaseFile(
+                                    "k3s v1.36.3+k3s1 (amd64)",
+                                    "https://github.com/k3s",
+                                    null,
+                                    "https://github.com/sums")),
+                    Map.of()),
+            new Releases.KubeVip("v1.2.3", "ghcr.io/kube-vip/kube-vip:v1.2.3"),
+            Map.of(
+                    "sealed-secrets", component("sealed-secrets", null, "manifest"),
+                    "cert-manager", component("cert-manager", null, "manifest"),
+                    "metallb", component("metallb", null, "manifest"),
+                    "traefik", component("traefik", "docker.io/library/traefik:v3.7.9", "crds", "rbac"),
+                    "argo-cd", component("argo-cd", null, "manifest", "ha")));
+
+    private SimulatorFixtures() {}
+
+    /** Returns the simulated services outside the nodes and the cluster. */
+    static ExternalServices externalServices(SimulatedHomelab homelab, Path folder) {
+        return new ExternalServices(
+                new DnsCredentialVerifier(
+                        homelab.dns(), homelab.nameServers(), homelab.clock()::now, homelab.clock()::sleep),
+                homelab.git(),
+                new RecoveryStorage(
+                        homelab.recoveryKits(),
+                        homelab.secrets(),
+                        folder,
+                        VerificationCache.inMemory(),
+                        SealingKey.SIMULATION_BITS));
+    }
+
+    private static Releases.Component component(String name, @Nullable String image, String... files) {
+        return new Releases.Component(
+                "1",
+                image,
+                Stream.of(files)
+                        .collect(Collectors.toMap(
+                                key -> key,
+                                key -> new ReleaseFile(
+                                        name + " " + key,
+                                        "https://github.com/releases/" + name + "/" + key + ".yaml",
+                                        null,
+                                        null))));
+    }
+}

@@ -1,0 +1,238 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.draft;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.adapter.storage.InMemorySecretStore;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.SecretRetentionPolicy;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.ui.testing.FakeKeychain;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class KeychainSyncTest {
+    private static final SecretRef SUDO = new SecretRef("sudo-password");
+    private static final Problem LOCKED = Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of());
+    private Consumer<Runnable> background = Runnable::run;
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeKeychain keychain = new FakeKeychain();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final Autosave autosave =
+            new Autosave(workbench, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
+    private final KeychainSync sync =
+            new KeychainSync(keychain, workbench, draft, autosave, Runnable::run, task -> background.accept(task));
+
+    @BeforeEach
+    void open() {
+        open(UiSamples.draft());
+    }
+
+    private void open(ClusterDraft clusterDraft) {
+        autosave.open(clusterDraft, Optional.of(clusterDraft));
+        sync.onClusterOpened(false);
+    }
+
+    /** Returns the keychain entry for the plan. */
+    private static Map<SecretRef, Secret> entry(ClusterDraft plan, Map<SecretRef, Secret> secrets) {
+        return SecretRetentionPolicy.selectForStorage(secrets, plan);
+    }
+
+    private void setEnabled(boolean enabled) {
+        draft.keychainStateProperty().set(draft.keychainStateProperty().get().withEnabled(enabled));
+    }
+
+    private void enterSudoPasswordForAllNodes(String password) {
+        draft.get().nodes().forEach(node -> workbench.put(SecretRef.sudoPassword(node.name()), Secret.of(password)));
+    }
+
+    @Test
+    void doesNotAccessKeychainUntilEnabled() {
+        enterSudoPasswordForAllNodes("one");
+        sync.saveSecrets();
+        assertFalse(draft.keychainStateProperty().get().enabled());
+        assertEquals(0, keychain.accessCount);
+    }
+
+    @Test
+    void storesSecretsWhileEnabledAndRemovesThemWhenDisabled() {
+        enterSudoPasswordForAllNodes("one");
+        workbench.put(SecretRef.dnsCredential(), Secret.of("key"));
+        workbench.put(SecretRef.restorePassphrase(), Secret.of("once"));
+        workbench.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
+        setEnabled(true);
+        String name = draft.get().name();
+        assertEquals(
+                Map.of(
+                        name,
+                        entry(
+                                draft.get(),
+                                Map.of(SUDO, Secret.of("one"), SecretRef.dnsCredential(), Secret.of("key")))),
+                keychain.entries,
+                "the nodes' once, for all");
+        int callsBefore = keychain.accessCount;
+        sync.saveSecrets();
+        assertEquals(callsBefore, keychain.accessCount, "nothing new");
+        enterSudoPasswordForAllNodes("two");
+        sync.saveSecrets();
+        assertEquals(Secret.of("two"), keychain.entries.get(name).get(SUDO));
+        setEnabled(false);
+        assertEquals(Map.of(), keychain.entries);
+        assertEquals(
+                Secret.of("key"),
+                workbench.find(SecretRef.dnsCredential()).orElseThrow(),
+                "Hearth still has it until it is closed");
+    }
+
+    @Test
+    void remembersSettingBeforeAnySecretIsEntered() {
+        setEnabled(true);
+        open(UiSamples.draft());
+        assertTrue(draft.keychainStateProperty().get().enabled());
+    }
+
+    @Test
+    void loadsPasswordsOnlyForOpenedCluster() {
+        String name = UiSamples.draft().name();
+        keychain.entries.put(
+                name,
+                entry(UiSamples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("old"))));
+        workbench.put(SecretRef.gitToken(), Secret.of("typed"));
+        open(UiSamples.draft());
+        assertTrue(draft.keychainStateProperty().get().enabled());
+        assertEquals(1, draft.keychainStateProperty().get().loadCount(), "pages judge anew");
+        assertEquals(Optional.of(Secret.of("kept")), workbench.find(SUDO));
+        assertEquals(
+                Optional.of(Secret.of("typed")), workbench.find(SecretRef.gitToken()), "what was typed counts more");
+        sync.saveSecrets();
+        assertEquals(
+                entry(UiSamples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("typed"))),
+                keychain.entries.get(name));
+        open(UiSamples.draft().withName("cabin"));
+        assertFalse(draft.keychainStateProperty().get().enabled());
+        assertEquals(Optional.empty(), workbench.find(SUDO));
+        assertEquals(1, keychain.entries.size(), "opening another one removes nothing");
+    }
+
+    @Test
+    void withholdsSecretsFromHostsChangedInPlanFile() {
+        ClusterDraft stored = UiSamples.draft();
+        keychain.entries.put(
+                stored.name(),
+                entry(
+                        stored,
+                        Map.of(
+                                SUDO,
+                                Secret.of("kept"),
+                                SecretRef.gitToken(),
+                                Secret.of("kept"),
+                                SecretRef.dnsCredential(),
+                                Secret.of("kept"))));
+        ClusterDraft edited = stored.withPlatform(stored.platform()
+                .withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", "")));
+        autosave.open(edited, Optional.of(stored));
+        sync.onClusterOpened(false);
+        assertEquals(Optional.of(Secret.of("kept")), workbench.find(SUDO));
+        assertEquals(Optional.of(Secret.of("kept")), workbench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), workbench.find(SecretRef.gitToken()));
+    }
+
+    /**
+     * A credential loaded from the keychain is not applied to a cluster that has another one. If it were stored
+     * earlier, the new credential would never reach the cluster.
+     */
+    @Test
+    void storesDnsCredentialOfExistingClusterOnlyAfterSuccessfulRun() {
+        SecretRef credential = SecretRef.dnsCredential();
+        InMemorySecretStore secrets = new InMemorySecretStore();
+        DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+        Autosave autosave = new Autosave(workbench, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
+        KeychainSync sync = new KeychainSync(keychain, secrets, draft, autosave, Runnable::run, Runnable::run);
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        String name = draft.get().name();
+        keychain.entries.put(name, entry(draft.get(), Map.of(credential, Secret.of("old"))));
+        sync.onClusterOpened(true);
+        sync.saveSecrets();
+        assertEquals(Secret.of("old"), keychain.entries.get(name).get(credential));
+        secrets.put(credential, Secret.of("new"));
+        secrets.put(SecretRef.gitToken(), Secret.of("token"));
+        sync.saveSecrets();
+        assertEquals(
+                entry(draft.get(), Map.of(SecretRef.gitToken(), Secret.of("token"))),
+                keychain.entries.get(name),
+                "it is asked for again");
+        for (RunEvent.Outcome outcome : List.of(RunEvent.Outcome.FAILED, RunEvent.Outcome.READY)) {
+            assertEquals(Optional.of(Secret.of("new")), secrets.findEntered(credential));
+            draft.lastRunProperty()
+                    .set(Optional.of(RunState.of(Plan.of(List.of(), true))
+                            .apply(new JournalEntry(1, UiSamples.NOW, new RunEvent.RunEnded(outcome, Duration.ZERO)))));
+        }
+        assertEquals(Secret.of("new"), keychain.entries.get(name).get(credential));
+        assertEquals(Optional.empty(), secrets.findEntered(credential), "the cluster may get another one from now on");
+    }
+
+    @Test
+    void doesNotMixClustersWhenKeychainIsSlow() {
+        List<Runnable> queuedTasks = new ArrayList<>();
+        background = queuedTasks::add;
+        Map<SecretRef, Secret> cabin = entry(UiSamples.draft(), Map.of(SUDO, Secret.of("cabin's")));
+        keychain.entries.put("cabin", cabin);
+        setEnabled(true);
+        workbench.put(SUDO, Secret.of("home's"));
+        sync.saveSecrets();
+        draft.edit(clusterDraft -> clusterDraft.withName("house"));
+        workbench.remove(SUDO);
+        open(UiSamples.draft().withName("cabin"));
+        runAll(queuedTasks);
+        assertEquals(
+                Map.of("house", entry(UiSamples.draft(), Map.of(SUDO, Secret.of("home's"))), "cabin", cabin),
+                keychain.entries);
+        assertEquals(Optional.of(Secret.of("cabin's")), workbench.find(SUDO));
+
+        setEnabled(false);
+        open(UiSamples.draft().withName("house"));
+        runAll(queuedTasks);
+        assertEquals(Set.of("house"), keychain.entries.keySet());
+    }
+
+    private static void runAll(List<Runnable> tasks) {
+        while (!tasks.isEmpty()) {
+            tasks.removeFirst().run();
+        }
+    }
+
+    @Test
+    void reportsLockedKeychainOnceAndKeepsItsEntries() {
+        String name = UiSamples.draft().name();
+        Map<SecretRef, Secret> stored = Map.of(SUDO, Secret.of("kept"));
+        keychain.entries.put(name, stored);
+        keychain.locked = Optional.of(LOCKED);
+        open(UiSamples.draft());
+        assertEquals(Optional.of(LOCKED), draft.keychainStateProperty().get().problem());
+        assertTrue(draft.keychainStateProperty().get().enabled());
+        int callsBefore = keychain.accessCount;
+        keychain.locked = Optional.empty();
+        workbench.put(SecretRef.dnsCredential(), Secret.of("key"));
+        sync.saveSecrets();
+        assertEquals(callsBefore, keychain.accessCount, "nobody is asked to unlock it at every page");
+        assertEquals(stored, keychain.entries.get(name), "nothing is written over what was not read");
+    }
+}

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.dryrun;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.AcmeRateLimitText;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class DryRunResultTest {
+    private static final StepId CERTIFICATE = StepId.of(AcmeRateLimitText.CERTIFICATE_STEP);
+
+    @Test
+    void listsChangesInPlanOrderRegardlessOfProbeOrder() throws Exception {
+        PreparedPlan prepared = new FakeWorkbench()
+                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+                                .spec())
+                        .orElseThrow());
+        DryRunResult result = DryRunResult.empty();
+        for (String step : List.of(
+                "kube-vip", "node3/config", "node2/join-server", "node2/config", "node2/upload-k3s", "kubeconfig")) {
+            String target =
+                    step.startsWith("node") ? step.substring(0, 5) : step.equals("kubeconfig") ? "desktop" : "cluster";
+            result = result.with(
+                    new RunEvent.StepWouldAct(
+                            StepId.of(step),
+                            "absent",
+                            List.of(new PlannedChange(PlannedChange.Verb.WRITE, step, target)),
+                            false),
+                    prepared);
+        }
+        assertEquals(
+                List.of("desktop", "node2", "node3", "cluster"),
+                List.copyOf(result.changes().keySet()));
+        assertEquals(
+                List.of("k3s", "join"),
+                List.copyOf(result.changes().get("node2").keySet()));
+        assertEquals(
+                List.of("node2/upload-k3s", "node2/config"),
+                result.changes().get("node2").get("k3s").stream()
+                        .map(PlannedChange::subject)
+                        .toList());
+    }
+
+    @Test
+    void reportsInstallStartedWhenNodeHasSatisfiedInstallStep() throws Exception {
+        PreparedPlan prepared = new FakeWorkbench()
+                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+                                .spec())
+                        .orElseThrow());
+        DryRunResult fresh = DryRunResult.empty()
+                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), ""), prepared)
+                .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), ""), prepared);
+        assertFalse(fresh.isInstallStarted());
+        assertTrue(fresh.with(new RunEvent.StepSatisfied(StepId.of("node2/install"), ""), prepared)
+                .isInstallStarted());
+    }
+
+    @Test
+    void treatsWipedNodeAsDifferentMachine() throws Exception {
+        PreparedPlan prepared = new FakeWorkbench()
+                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+                                .spec())
+                        .orElseThrow());
+        Map<StepId, String> before = new java.util.HashMap<>();
+        prepared.spec()
+                .nodes()
+                .forEach(node -> before.put(
+                        StepId.of(node.name() + "/connect"),
+                        "ssh " + node.access().destination()));
+        DryRunResult connectedOnly = DryRunResult.empty()
+                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), "ssh admin@192.168.1.12"), prepared);
+        assertTrue(
+                new ResumedBuild(before, Optional.empty()).usesSameMachines(prepared.spec()),
+                "before anybody has looked");
+        assertTrue(new ResumedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        assertFalse(new ResumedBuild(Map.of(), Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        before.put(StepId.of("node2/install"), "");
+        assertFalse(new ResumedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
+        assertTrue(new ResumedBuild(
+                        before,
+                        Optional.of(connectedOnly.with(
+                                new RunEvent.StepSatisfied(StepId.of("node2/config"), ""), prepared)))
+                .usesSameMachines(prepared.spec()));
+    }
+
+    @Test
+    void attachesMissingSecretToItsField() throws Exception {
+        PreparedPlan prepared = new FakeWorkbench()
+                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+                                .spec())
+                        .orElseThrow());
+        Problem passphrase = Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519"));
+        DryRunResult result = DryRunResult.empty()
+                .with(new RunEvent.StepFailed(StepId.of("node2/connect"), passphrase), prepared)
+                .with(new RunEvent.StepFailed(StepId.of("kube-vip"), passphrase), prepared);
+        assertEquals(
+                List.of(FieldPath.of("ssh.passphrase"), FieldPath.of("git.passphrase")),
+                result.problems().stream().map(Problem::field).toList());
+    }
+
+    @Test
+    void returnsEvidenceOnlyForSatisfiedSteps() throws Exception {
+        ClusterSpec spec = Optional.ofNullable(
+                        ClusterDraftValidator.validate(UiSamples.draft()).spec())
+                .orElseThrow();
+        PreparedPlan prepared = new FakeWorkbench().prepare(spec);
+        assertEquals(
+                Optional.of("until 2027-01-01"),
+                DryRunResult.empty()
+                        .with(new RunEvent.StepSatisfied(CERTIFICATE, "until 2027-01-01"), prepared)
+                        .evidence(AcmeRateLimitText.CERTIFICATE_STEP));
+        assertEquals(
+                Optional.empty(),
+                DryRunResult.empty()
+                        .with(new RunEvent.StepWouldAct(CERTIFICATE, "absent", List.of(), false), prepared)
+                        .evidence(AcmeRateLimitText.CERTIFICATE_STEP));
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.members;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class MemberWatchTest {
+    private final ClusterSpec spec = Objects.requireNonNull(
+            ClusterDraftValidator.validate(UiSamples.draft()).spec());
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final Deque<Runnable> background = new ArrayDeque<>();
+    private final MemberWatch watch = new MemberWatch(workbench, background::add, Runnable::run);
+
+    @Test
+    void watchesNodesUntilStopped() {
+        watch.start(spec, List.of());
+        background.remove().run();
+        assertEquals(
+                spec.nodes().size(),
+                watch.stateProperty().getValue().orElseThrow().members().size());
+        assertEquals(1, workbench.openWatches);
+        watch.stop();
+        background.remove().run();
+        assertEquals(0, workbench.openWatches);
+        assertTrue(watch.stateProperty().getValue().isEmpty());
+    }
+
+    /** The window and its background executor may already be gone by then. */
+    @Test
+    void closesWatchOpenedAfterStopOnOpeningThread() {
+        watch.start(spec, List.of());
+        watch.stop();
+        background.remove().run();
+        assertEquals(0, workbench.openWatches);
+        assertEquals(0, background.size());
+    }
+}

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.certificates;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.UiSamples;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import javafx.scene.Scene;
+import javafx.scene.control.CheckBox;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class ExternalServicesCardIT {
+    private static ClusterDraft draftWithScheme(String scheme) {
+        return UiSamples.draft()
+                .withPlatform(ClusterDraft.Platform.empty()
+                        .withServices(List.of(new ClusterDraft.Service("nas", "192.168.1.40", "443", scheme))));
+    }
+
+    @Test
+    void httpsCheckBoxFollowsOpenedCluster() {
+        Fx.run(() -> {
+            DraftModel draft = new DraftModel(new FakeWorkbench()::check, draftWithScheme("https"));
+            Scene scene = new Scene(
+                    new ExternalServicesCard(new ExternalServicesViewModel(draft), Texts.forLocale(Locale.ENGLISH)));
+            CheckBox checkBox = (CheckBox) Objects.requireNonNull(scene.lookup("#services-scheme-0"));
+            assertEquals(true, checkBox.isSelected());
+            draft.open(draftWithScheme("http"));
+            assertEquals(false, checkBox.isSelected());
+            checkBox.fire();
+            assertEquals("https", draft.get().platform().services().getFirst().scheme());
+        });
+    }
+}

@@ -1,0 +1,175 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.cluster.EtcdSnapshotListing;
+import dev.hearth.domain.cluster.LocalVolume;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.control.DialogOverlay;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+import dev.hearth.ui.page.run.ScriptedRun;
+import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import javafx.scene.Scene;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
+import javafx.scene.layout.Pane;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Screenshots of dialogs for situations that Practice mode does not offer: old snapshots and an outdated k3s. */
+@ExtendWith(HeadlessToolkit.class)
+class MaintenanceDialogScreenshotIT {
+    private static final List<EtcdSnapshot> SNAPSHOTS = List.of(
+            snapshot("node1", "hearth-20261122-114800-node1-1795347480", 12),
+            snapshot("node2", "etcd-snapshot-node2-1795348800", 720),
+            snapshot("node1", "etcd-snapshot-node1-1795348802", 720),
+            snapshot("node1", "before-the-move-node1-1795003200", 4320));
+
+    private static EtcdSnapshot snapshot(String node, String name, int minutes) {
+        return new EtcdSnapshot(node, name, 6_381_600, ScriptedRun.START.minus(Duration.ofMinutes(minutes)));
+    }
+
+    @Test
+    void rendersSnapshotList() {
+        takeScreenshot(
+                "cluster-snapshots",
+                OperationType.SNAPSHOT,
+                scene -> ((TableView<?>) scene.lookup("#snapshots"))
+                        .getSelectionModel()
+                        .select(1));
+    }
+
+    @Test
+    void rendersSnapshotRestore() {
+        takeScreenshot("cluster-restore", OperationType.RESTORE, scene -> {});
+    }
+
+    @Test
+    void rendersClusterReset() {
+        takeScreenshot(
+                "cluster-restore-now",
+                OperationType.RESTORE,
+                "Unknown",
+                List.of(snapshot("node1", EtcdSnapshot.currentStateName("node1"), 0)),
+                scene -> assertEquals(
+                        "_Begin anew", ((Labeled) scene.lookup("#aftercare-go")).getText(), "it goes back to nothing"));
+    }
+
+    @Test
+    void rendersK3sPatchUpgrade() {
+        takeScreenshot("cluster-upgrade", OperationType.UPGRADE, scene -> {});
+    }
+
+    @Test
+    void rendersSealingKeyRotation() {
+        takeScreenshot("cluster-sealing-key", OperationType.SEALING_KEY, scene -> {});
+    }
+
+    @Test
+    void rendersRemovalOfNodeWithLocalVolumes() {
+        takeScreenshot("cluster-remove-volumes", OperationType.REMOVAL, MaintenanceDialogScreenshotIT::selectThirdNode);
+    }
+
+    @Test
+    void rendersRemovalOfOfflineNode() {
+        takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, "Unknown", scene -> {
+            selectThirdNode(scene);
+            assertTrue(
+                    ((Labeled) scene.lookup("#aftercare-quorum")).getText().startsWith("Now 0 of 3 servers may fail."),
+                    "it failed already");
+        });
+    }
+
+    private static void selectThirdNode(Scene scene) {
+        @SuppressWarnings("unchecked")
+        ComboBox<String> node = (ComboBox<String>) scene.lookup("#aftercare-node");
+        node.setValue("node3");
+    }
+
+    private static void takeScreenshot(String name, OperationType operation, Consumer<Scene> prepare) {
+        takeScreenshot(name, operation, "True", prepare);
+    }
+
+    private static void takeScreenshot(String name, OperationType operation, String ready, Consumer<Scene> prepare) {
+        takeScreenshot(name, operation, ready, SNAPSHOTS, prepare);
+    }
+
+    /**
+     * Takes a screenshot of the dialog.
+     *
+     * @param ready the Ready condition of the third node
+     * @param snapshots the available snapshots; the second one, or the only one, is selected
+     */
+    private static void takeScreenshot(
+            String name, OperationType operation, String ready, List<EtcdSnapshot> snapshots, Consumer<Scene> prepare) {
+        Screenshots.take(
+                name,
+                () -> {
+                    FakeMonitoredCluster fake = new FakeMonitoredCluster(3, FakeMonitoredCluster.PLATFORM);
+                    fake.version = "v1.36.1+k3s1";
+                    fake.setNewestKubeVip("v1.2.4");
+                    fake.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
+                    fake.snapshots = new EtcdSnapshotListing(
+                            snapshots,
+                            Map.of(
+                                    "node3",
+                                    Problem.blocking(
+                                            ProblemCode.SSH_UNREACHABLE,
+                                            Map.of("host", "192.168.5.13", "port", "22"))));
+                    fake.volumes = List.of(
+                            new LocalVolume(
+                                    "pvc-1",
+                                    "apps/photos",
+                                    "200Gi",
+                                    "/var/lib/rancher/k3s/storage/pvc-1",
+                                    List.of("apps/photos-0")),
+                            new LocalVolume(
+                                    "pvc-2", "apps/old-wiki", "5Gi", "/var/lib/rancher/k3s/storage/pvc-2", List.of()));
+                    ClusterViewModel cluster = fake.createViewModel(0.5);
+                    cluster.onEnter();
+                    fake.completeDryRun(Map.of());
+                    fake.reportNodes("True", "True", ready);
+                    MaintenanceViewModel model = new MaintenanceViewModel(fake.context(), cluster);
+                    model.openConfirmation(OperationType.SNAPSHOT);
+                    if (operation != OperationType.SNAPSHOT) {
+                        model.selectionProperty()
+                                .set(snapshots
+                                        .get(Math.min(1, snapshots.size() - 1))
+                                        .name());
+                        model.openConfirmation(operation);
+                    }
+                    DialogOverlay page = new DialogOverlay(new Pane());
+                    page.getStyleClass().add("h-page");
+                    page.show(MaintenanceDialog.of(
+                            operation,
+                            model,
+                            new ChangedHostKeyAction(fake.context()),
+                            new FakeDesktopIntegration(),
+                            fake.prepared.spec()));
+                    return page;
+                },
+                Screenshots.WIDTH,
+                Screenshots.HEIGHT,
+                scene -> {
+                    prepare.accept(scene);
+                    // Move the focus away from the text field, because its caret blinks.
+                    scene.lookup("#aftercare-cancel").requestFocus();
+                    assertEquals(List.of(), AccessibilityCheck.findViolations(scene.getRoot()));
+                });
+    }
+}

@@ -1,0 +1,452 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.git;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.platform.GitOwnershipMarker;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.page.git.GitConnectionTestViewModel.Phase;
+import dev.hearth.ui.page.git.RepositoryContents.Ownership;
+import dev.hearth.ui.testing.FakeGitRemotes;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GitViewModelIT {
+    private static final String SSH_URL = "git@github.com:ann/home.git";
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final GitViewModel page = new GitViewModel(new PageContext(
+            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+
+    @BeforeEach
+    void open() {
+        draft.set(UiSamples.draft());
+        workbench.hosts.pinned.add("github.com");
+    }
+
+    private void type(String path, String text) {
+        page.field(path).textProperty().set(text);
+    }
+
+    private void enterSshRepository() {
+        type("git.kind", "ssh");
+        type("git.place", SSH_URL);
+    }
+
+    private Phase phase() {
+        return page.connectionTest().stateProperty().get().phase();
+    }
+
+    private List<String> problems() {
+        return page.problems().getValue().stream()
+                .map(problem -> problem.field().path() + " " + problem.code())
+                .toList();
+    }
+
+    @Test
+    void requiresNoInputWithoutRepository() {
+        assertEquals(List.of(), problems());
+        assertTrue(page.connectionTest().currentRequest().isEmpty());
+    }
+
+    @Test
+    void keepsLocationPerRepositoryKind() {
+        enterSshRepository();
+        type("git.kind", "https");
+        assertEquals("", page.field("git.place").textProperty().get());
+        type("git.place", "https://git.example.com/home.git");
+        type("git.kind", "none");
+        assertEquals(List.of(), problems());
+        type("git.kind", "ssh");
+        assertEquals(SSH_URL, page.field("git.place").textProperty().get());
+        type("git.kind", "https");
+        assertEquals(
+                "https://git.example.com/home.git",
+                page.field("git.place").textProperty().get());
+    }
+
+    @Test
+    void requiresTokenAndKeepsItOutOfDraft() {
+        type("git.kind", "https");
+        type("git.place", "https://git.example.com/home.git");
+        assertEquals(List.of("git.token GIT_TOKEN_MISSING"), problems());
+        page.toggleConnectionTest();
+        assertEquals(
+                Optional.of(ProblemCode.GIT_TOKEN_MISSING),
+                page.field("git.token").problemProperty().get().map(Problem::code));
+        assertEquals(List.of(), workbench.git.opened);
+        type("git.token", "canary-token");
+        assertEquals(List.of(), problems());
+        assertEquals(Optional.of(Secret.of("canary-token")), workbench.find(SecretRef.gitToken()));
+        assertFalse(draft.get().toString().contains("canary"));
+        page.reset();
+        assertEquals(Map.of(), workbench.secrets);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "https://oauth2:canary-token-of-the-host@git.example.com/home.git, oauth2, canary-token-of-the-host",
+        "https://canary-token-of-the-host@git.example.com/home.git, '', canary-token-of-the-host",
+        "https://canary-token-of-the-host:x-oauth-basic@git.example.com/home.git, '', canary-token-of-the-host",
+        "https://ann@git.example.com/home.git, ann, ''",
+    })
+    void extractsCredentialsFromPastedUrl(String pasted, String user, String token) {
+        type("git.kind", "https");
+        type("git.place", "https://old.example.com/home.git");
+        page.onLeave();
+        type("git.token", "old");
+        type("git.place", pasted);
+        page.field("git.place").markTouched();
+        assertEquals(
+                "https://git.example.com/home.git",
+                page.field("git.place").textProperty().get());
+        assertEquals(user, draft.get().platform().git().user());
+        assertEquals(token, page.field("git.token").textProperty().get());
+        assertFalse(draft.get().toString().contains("canary"));
+        page.onLeave();
+        assertEquals(token, page.field("git.token").textProperty().get());
+    }
+
+    @Test
+    void extractsCredentialsFromOpenedPlanFile() {
+        draft.open(draft.get()
+                .withPlatform(draft.get()
+                        .platform()
+                        .withGit(new ClusterDraft.Git(
+                                "", "https://oauth2:canary@git.example.com/home.git", "", "", ""))));
+        assertFalse(draft.get().toString().contains("canary"));
+        assertEquals(Optional.of(Secret.of("canary")), workbench.find(SecretRef.gitToken()));
+    }
+
+    @Test
+    void dropsTokenWhenHostChanges() {
+        type("git.kind", "https");
+        type("git.place", "https://git.example.com/home.git");
+        draft.open(draft.get().withName("lab"));
+        workbench.put(SecretRef.gitToken(), Secret.of("canary-kept"));
+        type("git.place", "https://git.example.com/lab.git");
+        page.toggleConnectionTest();
+        assertEquals(1, workbench.git.opened.size());
+        type("git.place", "https://github.com/ann/lab.git");
+        page.toggleConnectionTest();
+        assertEquals(List.of("git.token GIT_TOKEN_MISSING"), problems());
+        type("git.token", "canary-typed");
+        type("git.place", "https://git.example.com/lab.git");
+        page.onLeave();
+        assertEquals(Optional.empty(), workbench.find(SecretRef.gitToken()));
+        assertEquals("", page.field("git.token").textProperty().get());
+        assertEquals(1, workbench.git.opened.size());
+    }
+
+    @Test
+    void confirmsUnknownHostKeyBeforeConnecting() {
+        workbench.hosts.pinned.clear();
+        enterSshRepository();
+        page.toggleConnectionTest();
+        var question =
+                page.connectionTest().hostKeyCheck().promptProperty().get().orElseThrow();
+        assertEquals("git-host-key", question.keyPrefix());
+        assertEquals("github.com", question.keys().getFirst().access().host());
+        assertEquals(List.of(), workbench.git.opened);
+        question.answer().accept(false);
+        assertEquals(Phase.NOT_RUN, phase());
+        assertTrue(workbench.hosts.pinned.isEmpty());
+        page.toggleConnectionTest();
+        page.connectionTest()
+                .hostKeyCheck()
+                .promptProperty()
+                .get()
+                .orElseThrow()
+                .answer()
+                .accept(true);
+        assertTrue(workbench.hosts.pinned.contains("github.com"));
+        assertEquals(Phase.SUCCEEDED, phase());
+        assertEquals(new GitTarget.Ssh(SSH_URL, "main", null), workbench.git.opened.getFirst());
+    }
+
+    @Test
+    void acceptsChangedHostKeyOnlyAfterConfirmation() {
+        workbench.hosts.changed.add("github.com");
+        enterSshRepository();
+        page.toggleConnectionTest();
+        page.connectionTest()
+                .hostKeyCheck()
+                .promptProperty()
+                .get()
+                .orElseThrow()
+                .answer()
+                .accept(false);
+        assertEquals(Set.of("github.com"), workbench.hosts.changed);
+        assertEquals(List.of(), workbench.git.opened);
+        page.toggleConnectionTest();
+        page.connectionTest()
+                .hostKeyCheck()
+                .promptProperty()
+                .get()
+                .orElseThrow()
+                .answer()
+                .accept(true);
+        assertEquals(Set.of(), workbench.hosts.changed);
+        assertEquals(Phase.SUCCEEDED, phase());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', '', EMPTY",
+        "main, README.md LICENSE, FRESH",
+        "main, README.md .hearth apps/x.yaml, OURS",
+        "main, src/Main.java README.md, FOREIGN",
+        "master, README.md, BRANCH_MISSING",
+    })
+    void classifiesRepositoryContents(String branch, String files, Ownership ownership) {
+        if (!branch.isEmpty()) {
+            workbench.git.heads.put(branch, "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        }
+        if (!files.isEmpty()) {
+            List.of(files.split(" ")).forEach(file -> workbench.git.files.put(file, ""));
+        }
+        enterSshRepository();
+        page.toggleConnectionTest();
+        assertEquals(
+                ownership,
+                page.connectionTest()
+                        .stateProperty()
+                        .get()
+                        .contents()
+                        .orElseThrow()
+                        .ownership(draft.get().name()));
+        type("git.branch", "other");
+        assertFalse(page.connectionTest().isResultCurrent());
+    }
+
+    @Test
+    void blocksOnForeignContentUntilDedicatedBranchIsChosen() {
+        workbench.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        workbench.git.files.put("src/Main.java", "");
+        enterSshRepository();
+        page.toggleConnectionTest();
+        assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
+        page.useDedicatedBranch();
+        assertEquals(
+                "hearth/" + draft.get().name(), draft.get().platform().git().branch());
+        assertEquals(
+                Ownership.DEDICATED_BRANCH_PREFIX,
+                page.connectionTest()
+                        .stateProperty()
+                        .get()
+                        .contents()
+                        .orElseThrow()
+                        .ownership(draft.get().name()));
+        assertEquals(List.of(), problems());
+    }
+
+    @Test
+    void blocksOnBranchOfAnotherCluster() {
+        workbench.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        workbench.git.files.put(
+                GitOwnershipMarker.FILE,
+                GitOwnershipMarker.formatClusterLine(draft.get().name()));
+        enterSshRepository();
+        page.toggleConnectionTest();
+        assertEquals(List.of(), problems());
+        workbench.git.files.put(GitOwnershipMarker.FILE, GitOwnershipMarker.formatClusterLine("another"));
+        page.toggleConnectionTest();
+        assertEquals(
+                Ownership.ANOTHER,
+                page.connectionTest()
+                        .stateProperty()
+                        .get()
+                        .contents()
+                        .orElseThrow()
+                        .ownership(draft.get().name()));
+        assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
+        draft.edit(it -> it.withName("another"));
+        assertEquals(List.of(), problems(), "it is that cluster");
+    }
+
+    @Test
+    void clearsLocationWhenUserChoosesAnotherRepository() {
+        workbench.git.heads.put("master", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        enterSshRepository();
+        page.toggleConnectionTest();
+        assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
+        page.clearRepository();
+        assertEquals("", draft.get().platform().git().location());
+        assertEquals(Phase.NOT_RUN, phase());
+    }
+
+    @Test
+    void reportsForeignFolderAtLocationField() {
+        workbench.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        workbench.git.files.put("letters.txt", "");
+        type("git.kind", "folder");
+        type("git.place", "~/letters");
+        page.toggleConnectionTest();
+        assertEquals(List.of("git.place GIT_FOREIGN"), problems());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GIT_REFUSED, git.key",
+        "GIT_READ_ONLY, git.key",
+        "GIT_MISSING, git.place",
+        "GIT_UNREACHABLE, git.place",
+        "GIT_HOST_KEY_CHANGED, git.place",
+        "SSH_KEY_UNREADABLE, git.key",
+        "SSH_PASSPHRASE_WRONG, git.passphrase",
+    })
+    void reportsTestFailureAtRelevantField(ProblemCode code, String field) {
+        workbench.git.problem = Optional.of(Problem.blocking(code, Map.of()));
+        enterSshRepository();
+        page.toggleConnectionTest();
+        assertEquals(Phase.FAILED, phase());
+        assertEquals(List.of(field + " " + code), problems());
+        type("git.place", "git@github.com:ann/other.git");
+        assertEquals(List.of(), problems());
+    }
+
+    @Test
+    void failsWithReadOnlyKey() {
+        workbench.git.readOnly = true;
+        enterSshRepository();
+        page.toggleConnectionTest();
+        assertEquals(List.of("git.key GIT_READ_ONLY"), problems());
+    }
+
+    @Test
+    void nextTestsUntestedRemoteAndAdvances() {
+        List<String> navigations = new ArrayList<>();
+        page.onReady(() -> navigations.add("next"));
+        assertTrue(page.onPrimaryAction(), "no repository");
+        type("git.kind", "folder");
+        type("git.place", "~/home-cluster");
+        assertTrue(page.onPrimaryAction());
+        assertEquals(List.of(), workbench.git.opened, "a test would make the folder");
+        workbench.hosts.pinned.clear();
+        enterSshRepository();
+        assertEquals("Test and co_ntinue", page.primaryText().getValue());
+        assertFalse(page.onPrimaryAction());
+        page.connectionTest()
+                .hostKeyCheck()
+                .promptProperty()
+                .get()
+                .orElseThrow()
+                .answer()
+                .accept(false);
+        assertEquals(List.of(), navigations);
+        assertFalse(page.onPrimaryAction());
+        page.connectionTest()
+                .hostKeyCheck()
+                .promptProperty()
+                .get()
+                .orElseThrow()
+                .answer()
+                .accept(true);
+        assertEquals(List.of("next"), navigations);
+        assertEquals("", page.primaryText().getValue());
+        assertTrue(page.onPrimaryAction(), "it was tested");
+        page.toggleConnectionTest();
+        assertEquals(List.of("next"), navigations, "who only tests stays");
+        type("git.branch", "other");
+        workbench.git.readOnly = true;
+        assertFalse(page.onPrimaryAction());
+        assertEquals(List.of("next"), navigations);
+        assertEquals(List.of("git.key GIT_READ_ONLY"), problems());
+    }
+
+    @Test
+    void doesNotAdvanceWhenInputChangesDuringTest() {
+        List<String> navigations = new ArrayList<>();
+        page.onReady(() -> navigations.add("next"));
+        workbench.hosts.pinned.clear();
+        enterSshRepository();
+        assertFalse(page.onPrimaryAction());
+        type("git.branch", "other");
+        page.connectionTest()
+                .hostKeyCheck()
+                .promptProperty()
+                .get()
+                .orElseThrow()
+                .answer()
+                .accept(true);
+        assertEquals(Phase.SUCCEEDED, phase());
+        assertEquals(List.of(), navigations);
+        assertFalse(page.onPrimaryAction(), "what stands there now was not tested");
+        assertEquals(List.of("next"), navigations);
+    }
+
+    @Test
+    void reportsUnreachableHostOnceWithoutBlocking() {
+        List<String> navigations = new ArrayList<>();
+        page.onReady(() -> navigations.add("next"));
+        workbench.git.problem = Optional.of(
+                Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of()).withRetry(RetryHint.SOON));
+        enterSshRepository();
+        assertFalse(page.onPrimaryAction());
+        assertEquals(List.of(), navigations);
+        assertEquals(List.of("git.place GIT_UNREACHABLE"), problems());
+        assertTrue(page.problems().getValue().stream().noneMatch(Problem::isBlocking));
+        assertTrue(page.onPrimaryAction());
+    }
+
+    @Test
+    void showsDeployKey() {
+        enterSshRepository();
+        page.showKey();
+        assertEquals(
+                FakeGitRemotes.KEY, page.connectionTest().publicKeyProperty().get());
+        assertEquals(Phase.NOT_RUN, phase());
+        type("git.key", "~/.ssh/other");
+        assertEquals("", page.connectionTest().publicKeyProperty().get(), "another key is another line");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "git@github.com:ann/home.git, https://github.com/ann/home/settings/keys/new",
+        "ssh://git@gitlab.com/ann/lab/home.git, https://gitlab.com/ann/lab/home/-/settings/repository#js-deploy-keys-settings",
+        "git@codeberg.org:ann/home, https://codeberg.org/ann/home/settings/keys",
+        "git@nas.home.arpa:srv/home.git, ''",
+    })
+    void findsDeployKeyPageOfKnownHosts(String repositoryUrl, String page) {
+        assertEquals(page, DeployKeyPages.findUrl(repositoryUrl).orElse(""));
+    }
+
+    @Test
+    void offersHighAvailabilityFromThreeNodes() {
+        assertTrue(page.offersHighAvailability().getValue());
+        draft.edit(current -> current.withNodes(current.nodes().subList(0, 2)));
+        assertFalse(page.offersHighAvailability().getValue());
+        type("argo-cd.high-availability", "yes");
+        assertTrue(page.offersHighAvailability().getValue(), "it can be taken back");
+        assertEquals(List.of("argo-cd.high-availability HIGH_AVAILABILITY_NODES"), problems());
+    }
+
+    @Test
+    void controlPlaneScopeNeedsNoRepository() {
+        type("git.kind", "https");
+        draft.edit(current -> current.withPlatform(current.platform().withScope("control-plane")));
+        assertFalse(page.applicable().getValue());
+        assertEquals(List.of(), problems());
+    }
+}

@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.addnode;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.i18n.QuorumText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.ClusterStore.StoredCluster;
+import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.Report;
+import dev.hearth.port.Preflight.Status;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import dev.hearth.ui.wizard.PageId;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import javafx.scene.Scene;
+import javafx.scene.control.Button;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Label;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextField;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@ExtendWith(HeadlessToolkit.class)
+class AddNodeDialogIT {
+    private static final Texts TEXTS = Texts.forLocale(Locale.ENGLISH);
+
+    /** Four servers tolerate no more failures than three, and an agent makes no difference. */
+    @Test
+    void showsQuorumImpactBeforeAdding() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        Fx.run(() -> {
+            PageContext context = new PageContext(
+                    workbench,
+                    new DraftModel(workbench::check, UiSamples.draft()),
+                    TEXTS,
+                    Runnable::run,
+                    Runnable::run,
+                    () -> UiSamples.NOW);
+            NodesViewModel clusterNodes = new NodesViewModel(context);
+            AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+            Scene scene = new Scene(AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}));
+            Theme.LIGHT.applyTo(scene);
+            scene.getRoot().applyCss();
+            Label advice = (Label) scene.lookup("#growth-quorum");
+            assertEquals(
+                    QuorumText.of(new Quorum(3), TEXTS),
+                    advice.getText(),
+                    "Hearth proposes nothing that it would warn of");
+            model.nodes().field("nodes.role").textProperty().set("server");
+            assertEquals(QuorumText.of(new Quorum(4), TEXTS), advice.getText());
+        });
+    }
+
+    /** No passwords have been entered for a reopened cluster. */
+    @Test
+    void promptsForMissingSecretsInDialog() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
+        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        workbench.saved.add(UiSamples.draft()
+                .withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", ""))
+                .withPlatform(ClusterDraft.Platform.empty()
+                        .withGit(
+                                new ClusterDraft.Git("https", "https://git.example.com/ann/home.git", "", "", "git"))));
+        Problem missing =
+                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
+        workbench.accessProblem = Optional.of(missing);
+        workbench.preflight = spec -> new Report(
+                UiSamples.NOW,
+                spec.nodes().stream()
+                        .map(node -> new Finding("ssh", node.name(), Status.BLOCKING, "", missing))
+                        .toList());
+        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        Stage stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        fire(stage, "open-home");
+        fire(stage, "cluster-growth");
+        fire(stage, "growth-next");
+        assertEquals("ssh-sudo-password", focused(stage));
+        takeScreenshot(window, stage, "cluster-add-password");
+        workbench.preflight = spec -> new Report(UiSamples.NOW, List.of());
+        type(stage, "ssh-sudo-password");
+        fire(stage, "growth-next");
+        fire(stage, "growth-next");
+        assertEquals("growth-passphrase", focused(stage), "that of all nodes stands there already");
+        workbench.accessProblem = Optional.empty();
+        type(stage, "growth-passphrase");
+        assertEquals("_Look again", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
+        fire(stage, "growth-next");
+        assertEquals("_Add it", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
+        fire(stage, "growth-back");
+        workbench.accessProblem = Optional.of(Problem.blocking(
+                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
+        fire(stage, "growth-next");
+        assertEquals("git-token", focused(stage));
+        assertFalse(
+                Fx.get(() -> stage.getScene().lookup("#growth-next").isDisabled()), "it joins without the repository");
+        takeScreenshot(window, stage, "cluster-add-later");
+        assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
+        Fx.run(stage::close);
+    }
+
+    /**
+     * A run is refused, for example, while another Hearth instance holds the lock. A node that has started to join
+     * stays in the plan.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void removesNodeFromPlanWhenRefusedRunIsAbandoned(boolean refused) {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
+        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        workbench.saved.add(
+                UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        Stage stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        fire(stage, "open-home");
+        fire(stage, "cluster-growth");
+        workbench.accessProblem = Optional.of(Problem.blocking(
+                ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
+        fire(stage, "growth-next");
+        fire(stage, "growth-next");
+        workbench.accessProblem = refused
+                ? Optional.of(Problem.blocking(ProblemCode.CLUSTER_BUSY, Map.of("host", "node1")))
+                : Optional.empty();
+        fire(stage, "growth-next");
+        assertEquals(
+                PageId.RUN,
+                Fx.get(() -> window.session.wizard().currentProperty().get()));
+        assertEquals(4, Fx.get(() -> workbench.saved.getLast().nodes().size()), "it can be tried again");
+        Fx.run(() -> window.session.wizard().navigateTo(PageId.CLUSTER));
+        assertEquals(
+                refused ? 3 : 4, Fx.get(() -> workbench.saved.getLast().nodes().size()));
+        assertEquals(
+                refused ? 3 : 4,
+                Fx.get(() -> window.session.draft().get().nodes().size()));
+        Fx.run(stage::close);
+    }
+
+    /** Moves the focus out of the text fields first, because the caret blinks. */
+    private static void takeScreenshot(SessionFixture window, Stage stage, String name) {
+        Fx.run(window.session.view()::requestFocus);
+        Screenshots.takeInBothThemes(stage, name, window.session.view()::show);
+    }
+
+    private static void fire(Stage stage, String id) {
+        Fx.run(() -> {
+            stage.getScene().getRoot().applyCss();
+            stage.getScene().getRoot().layout();
+            ((ButtonBase) stage.getScene().lookup("#" + id)).fire();
+        });
+    }
+
+    private static void type(Stage stage, String id) {
+        Fx.run(() -> ((TextField) stage.getScene().lookup("#" + id)).setText("four words of mine"));
+    }
+
+    private static String focused(Stage stage) {
+        return Fx.get(() -> stage.getScene().getFocusOwner().getId());
+    }
+
+    @Test
+    void returnsFocusToNextAfterChecks() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        Deque<Runnable> background = new ArrayDeque<>();
+        Fx.run(() -> {
+            PageContext context = new PageContext(
+                    workbench,
+                    new DraftModel(workbench::check, UiSamples.draft()),
+                    TEXTS,
+                    Runnable::run,
+                    background::add,
+                    () -> UiSamples.NOW);
+            NodesViewModel clusterNodes = new NodesViewModel(context);
+            AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+            Stage stage = Screenshots.show(
+                    Theme.LIGHT,
+                    AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}),
+                    Screenshots.WIDTH,
+                    Screenshots.HEIGHT);
+            Scene scene = stage.getScene();
+            model.draft().get().nodes().forEach(node -> workbench.hosts.pinned.add(node.host()));
+            background.clear();
+            Button next = (Button) scene.lookup("#growth-next");
+            next.requestFocus();
+            next.fire();
+            assertEquals("growth-back", scene.getFocusOwner().getId());
+            while (!background.isEmpty()) {
+                background.remove().run();
+            }
+            assertEquals("growth-next", scene.getFocusOwner().getId());
+            stage.close();
+        });
+    }
+
+    /** For a finding that can only be fixed on the machine, the focus moves to the re-check button. */
+    @Test
+    void nextFocusesBlockingFinding() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        Fx.run(() -> {
+            PageContext context = new PageContext(
+                    workbench,
+                    new DraftModel(workbench::check, UiSamples.draft()),
+                    TEXTS,
+                    Runnable::run,
+                    Runnable::run,
+                    () -> UiSamples.NOW);
+            NodesViewModel clusterNodes = new NodesViewModel(context);
+            AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+            Finding lowMemory = new Finding(
+                    "res.mem",
+                    "node4",
+                    Status.SHOULD_FIX,
+                    "1 GiB",
+                    Problem.warning(
+                            ProblemCode.PREFLIGHT_MEMORY,
+                            Map.of("node", "node4", "found", "1 GiB", "required", "4 GiB")));
+            Finding foreignK3s = new Finding(
+                    "old.k3s",
+                    "node4",
+                    Status.BLOCKING,
+                    "k3s",
+                    Problem.blocking(ProblemCode.NODE_FOREIGN_K3S, Map.of("node", "node4", "found", "k3s")));
+            Scene scene = new Scene(AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}));
+            Theme.LIGHT.applyTo(scene);
+            scene.getRoot().applyCss();
+            model.draft().get().nodes().forEach(node -> workbench.hosts.pinned.add(node.host()));
+            workbench.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory));
+            model.next();
+            scene.getRoot().applyCss();
+            model.next();
+            assertEquals("accept-node4-res-mem", scene.getFocusOwner().getId());
+            workbench.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory, foreignK3s));
+            model.nodes().runPreflight(() -> {});
+            model.next();
+            assertEquals("preflight-run", scene.getFocusOwner().getId());
+            assertEquals(AddNodeViewModel.Step.CHECKS, model.stepProperty().getValue());
+        });
+    }
+}

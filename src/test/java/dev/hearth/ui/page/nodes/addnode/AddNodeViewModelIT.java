@@ -1,0 +1,358 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.addnode;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.i18n.Texts;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.manifest.KubeVipSettings;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.Preflight;
+import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.ui.OperationType;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel.Step;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.testing.FakeFxThread;
+import dev.hearth.ui.wizard.PageContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Adds a node using the real checks, plan and engine on simulated machines. */
+class AddNodeViewModelIT {
+    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    private final FakeFxThread fxThread = new FakeFxThread();
+    private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
+    private final DraftModel draft = new DraftModel(
+            workbench::check,
+            workbench.initialDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+    private final PageContext context =
+            new PageContext(workbench, draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, workbench.clock());
+    private final NodesViewModel clusterNodes = fxThread.get(() -> new NodesViewModel(context));
+    private final List<PreparedPlan> started = new ArrayList<>();
+    private AddNodeViewModel model;
+
+    @BeforeEach
+    void buildCluster() throws Exception {
+        for (NodeSpec node : draft.spec().orElseThrow().nodes()) {
+            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+        }
+        assertEquals(
+                RunEvent.Outcome.READY,
+                workbench
+                        .start(
+                                workbench.prepare(draft.spec().orElseThrow()),
+                                RunEvent.Mode.APPLY,
+                                entry -> {},
+                                line -> {})
+                        .await());
+        model = fxThread.get(() -> new AddNodeViewModel(context, clusterNodes, clusterNodes::field));
+        model.onStart(started::add);
+    }
+
+    @AfterEach
+    void tearDown() {
+        fxThread.run(model::stop);
+        workbench.close();
+        fxThread.close();
+        background.shutdown();
+    }
+
+    private void type(String field, String text) {
+        fxThread.run(() -> model.nodes().field(field).textProperty().set(text));
+    }
+
+    private Step step() {
+        return fxThread.get(() -> model.stepProperty().getValue());
+    }
+
+    private Map<String, Preflight.Status> joinCheckStatuses() {
+        return fxThread.get(
+                () -> model.nodes().preflight().stateProperty().get().report().orElseThrow().findings().stream()
+                        .filter(finding -> finding.check().startsWith("add."))
+                        .collect(Collectors.toMap(Preflight.Finding::check, Preflight.Finding::status)));
+    }
+
+    private void runChecks() {
+        fxThread.run(model::next);
+        fxThread.run(() -> model.nodes()
+                .hostKeyCheck()
+                .promptProperty()
+                .get()
+                .ifPresent(question -> question.answer().accept(true)));
+        fxThread.await("the checks are over", () -> {
+            model.nodes()
+                    .hostKeyCheck()
+                    .promptProperty()
+                    .get()
+                    .ifPresent(question -> question.answer().accept(true));
+            return model.nodes().preflight().isResultCurrent();
+        });
+    }
+
+    @Test
+    void addsNodeWithoutChangingOthers() throws Exception {
+        assertEquals(
+                "node4",
+                fxThread.get(() -> model.draft().get().nodes().getLast().name()));
+        assertEquals(
+                "192.168.5.14",
+                fxThread.get(
+                        () -> model.nodes().field("nodes.host").textProperty().get()),
+                "the first free address after the others");
+        fxThread.await(
+                "somebody is there",
+                () -> model.sshReachabilityProperty()
+                        .getValue()
+                        .equals(Optional.of(LocalNetwork.TcpProbeResult.State.OPEN)));
+        type("nodes.role", "agent");
+        runChecks();
+        assertEquals(Step.CHECKS, step());
+        assertEquals(
+                Map.of(
+                        "add.api",
+                        Preflight.Status.OK,
+                        "add.san",
+                        Preflight.Status.OK,
+                        "add.health",
+                        Preflight.Status.OK,
+                        "add.etcd",
+                        Preflight.Status.OK,
+                        "add.skew",
+                        Preflight.Status.OK,
+                        "add.flags",
+                        Preflight.Status.OK),
+                joinCheckStatuses());
+        fxThread.run(
+                () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
+        fxThread.run(model::next);
+        fxThread.await(
+                "it was looked what changes",
+                () -> model.reviewedPlanProperty().getValue().isPresent());
+        assertEquals(List.of(), fxThread.get(() -> model.problemsProperty().getValue()));
+        assertEquals(0, model.existingNodeChangeCount());
+        assertEquals("", model.restartedWorkloads());
+        assertTrue(model.dryRunProperty().getValue().count("node4") > 0);
+        assertEquals(3, draft.get().nodes().size(), "nothing is changed before it is begun");
+        fxThread.run(model::next);
+        assertEquals(
+                List.of(OperationType.GROWTH),
+                started.stream().map(PreparedPlan::operation).toList());
+        fxThread.run(clusterNodes.history()::undo);
+        assertEquals(
+                List.of("node1", "node2", "node3", "node4"),
+                draft.get().nodes().stream().map(ClusterDraft.Node::name).toList(),
+                "no key takes it out of the plan");
+        assertEquals(
+                RunEvent.Outcome.READY,
+                workbench
+                        .start(started.getFirst(), RunEvent.Mode.APPLY, entry -> {}, line -> {})
+                        .await());
+    }
+
+    /** This happens, for example, if another workstation has joined the node. */
+    @Test
+    void keepsNodeThatHasAlreadyJoined() throws Exception {
+        type("nodes.role", "agent");
+        runChecks();
+        fxThread.run(
+                () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
+        fxThread.run(model::next);
+        fxThread.await(
+                "it was looked what changes",
+                () -> model.reviewedPlanProperty().getValue().isPresent());
+        fxThread.run(model::next);
+        workbench.clusters().save(draft.get());
+        RunState run = RunState.of(Plan.of(List.of(), true))
+                .apply(new JournalEntry(
+                        1, workbench.clock().instant(), new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ZERO)));
+        fxThread.run(() -> draft.lastRunProperty().set(Optional.of(run)));
+        model.revertIfNotJoined();
+        assertEquals(4, workbench.clusters().load(draft.get().name()).nodes().size());
+    }
+
+    @Test
+    void keepsInvalidInputAndLeavesDraftUnchangedOnCancel() {
+        ClusterDraft before = draft.get();
+        type("nodes.name", "Node 4");
+        type("nodes.host", "192.168.5.200");
+        fxThread.run(model::next);
+        assertEquals(Step.WHERE, step());
+        assertTrue(fxThread.get(() ->
+                        model.nodes().field("nodes.name").problemProperty().get())
+                .isPresent());
+        assertEquals(
+                "192.168.5.200",
+                fxThread.get(
+                        () -> model.nodes().field("nodes.host").textProperty().get()));
+        fxThread.run(model::stop);
+        assertEquals(before, draft.get());
+    }
+
+    @Test
+    void keepsInputWhenGoingBack() {
+        type("nodes.role", "agent");
+        runChecks();
+        fxThread.run(model::back);
+        assertEquals(Step.WHERE, step());
+        assertEquals(
+                "agent",
+                fxThread.get(
+                        () -> model.nodes().field("nodes.role").textProperty().get()));
+    }
+
+    @Test
+    void blocksWhileClusterIsDegraded() {
+        workbench.homelab().setPower("node2", false);
+        fxThread.await(
+                "the cluster sees it",
+                () -> workbench
+                        .operations()
+                        .health(draft.spec().orElseThrow())
+                        .notReadyNodes()
+                        .contains("node2"));
+        runChecks();
+        assertEquals(Preflight.Status.BLOCKING, joinCheckStatuses().get("add.health"));
+        fxThread.run(model::next);
+        assertEquals(Step.CHECKS, step());
+        assertTrue(fxThread.get(() -> model.nodes().preflight().unresolvedFindings()).stream()
+                .map(Preflight.Finding::problem)
+                .anyMatch(problem -> problem != null && problem.code() == ProblemCode.ADD_NOT_HEALTHY));
+    }
+
+    @Test
+    void acceptsExternallyJoinedNodeButRejectsNameClash() throws Exception {
+        NodeSpec other =
+                fxThread.get(() -> model.draft().spec().orElseThrow().nodes().getLast());
+        workbench.hosts().pin(other.access(), workbench.hosts().fetchHostKey(other.access()));
+        assertEquals(
+                RunEvent.Outcome.READY,
+                workbench
+                        .start(
+                                workbench.prepare(
+                                        fxThread.get(() -> model.draft().spec().orElseThrow())),
+                                RunEvent.Mode.APPLY,
+                                entry -> {},
+                                line -> {})
+                        .await());
+        runChecks();
+        assertEquals(Preflight.Status.OK, joinCheckStatuses().get("add.etcd"));
+        fxThread.run(model::back);
+        type("nodes.host", "192.168.5.15");
+        runChecks();
+        assertEquals(Preflight.Status.BLOCKING, joinCheckStatuses().get("add.etcd"));
+        assertTrue(fxThread.get(() -> model.nodes().preflight().unresolvedFindings()).stream()
+                .map(Preflight.Finding::problem)
+                .anyMatch(problem -> problem != null && problem.code() == ProblemCode.ADD_NODE_TAKEN));
+    }
+
+    @Test
+    void opensRemediatedFirewallsForNewNode() throws Exception {
+        workbench.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
+        fxThread.run(() -> draft.edit(current ->
+                current.withDecisions(current.decisions().toggleRemediations(List.of("node2/net.fw"), true))));
+        assertEquals(
+                RunEvent.Outcome.READY,
+                workbench
+                        .start(
+                                workbench.prepare(draft.spec().orElseThrow()),
+                                RunEvent.Mode.APPLY,
+                                entry -> {},
+                                line -> {})
+                        .await());
+        model = fxThread.get(() -> new AddNodeViewModel(context, clusterNodes, clusterNodes::field));
+        model.onStart(started::add);
+        type("nodes.role", "agent");
+        runChecks();
+        assertEquals(
+                List.of(),
+                fxThread.get(() -> model.nodes().preflight().unresolvedFindings()),
+                "it does not get in yet, and that is left to Hearth already");
+        fxThread.run(model::next);
+        fxThread.await(
+                "it was looked what changes",
+                () -> model.reviewedPlanProperty().getValue().isPresent());
+        assertEquals(0, model.existingNodeChangeCount());
+        assertEquals(
+                List.of(new PlannedChange(
+                        PlannedChange.Verb.OPEN,
+                        "ufw prepend allow from 192.168.5.14 to any port 8472 proto udp comment Hearth",
+                        "node2")),
+                model.firewallChanges());
+        assertEquals(List.of(), fxThread.get(() -> model.problemsProperty().getValue()));
+        fxThread.run(model::next);
+        assertEquals(
+                RunEvent.Outcome.READY,
+                workbench
+                        .start(started.getFirst(), RunEvent.Mode.APPLY, entry -> {}, line -> {})
+                        .await());
+    }
+
+    @Test
+    void blocksInsteadOfRepairingDrift() throws Exception {
+        var access = draft.spec().orElseThrow().nodes().getFirst().access();
+        workbench
+                .hosts()
+                .connect(access)
+                .run(dev.hearth.node.NodeCommands.writeFile(
+                        "/etc/rancher/k3s/config.yaml",
+                        "0600",
+                        Secret.of("# hearth-cluster: practice\nnode-name: \"node1\"\n")));
+        workbench
+                .homelab()
+                .apis()
+                .open("192.168.5.200", workbench.kubeconfigs().load(workbench.kubeconfig("practice")))
+                .apply(KubeVipManifests.manifests(
+                                Ipv4.of("192.168.5.200"),
+                                "eth9",
+                                new Releases.KubeVip("v1", "kube-vip"),
+                                KubeVipSettings.DEFAULT)
+                        .getLast());
+        type("nodes.role", "agent");
+        runChecks();
+        fxThread.run(
+                () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
+        fxThread.run(model::next);
+        fxThread.await(
+                "it was looked what changes",
+                () -> model.reviewedPlanProperty().getValue().isPresent());
+        assertTrue(model.existingNodeChangeCount() > 0);
+        assertEquals("DaemonSet kube-system/kube-vip-ds", model.restartedWorkloads());
+        assertEquals(
+                List.of(ProblemCode.OTHERS_WOULD_CHANGE),
+                fxThread.get(() -> model.problemsProperty().getValue().stream()
+                        .map(Problem::code)
+                        .toList()));
+        assertFalse(fxThread.get(model::canContinue));
+        fxThread.run(model::next);
+        assertEquals(List.of(), started);
+        assertEquals(3, draft.get().nodes().size());
+    }
+}

@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.addnode;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.Report;
+import dev.hearth.port.Preflight.Status;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel.Step;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Adds a node to a reopened cluster, for which the passwords of the original session are gone. */
+class MissingSecretFieldsTest {
+    private static final Problem SUDO =
+            Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final PageContext context = new PageContext(
+            workbench,
+            new DraftModel(workbench::check, UiSamples.draft()),
+            Texts.forLocale(Locale.ENGLISH),
+            Runnable::run,
+            Runnable::run,
+            () -> UiSamples.NOW);
+    private final NodesViewModel clusterNodes = new NodesViewModel(context);
+    private final AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+    private final List<PreparedPlan> started = new ArrayList<>();
+
+    MissingSecretFieldsTest() {
+        model.draft().get().nodes().forEach(node -> workbench.hosts.pinned.add(node.host()));
+        model.onStart(started::add);
+    }
+
+    private List<String> requestedFields() {
+        return model.missingSecrets().fieldsProperty().getValue().stream()
+                .map(field -> field.field().path())
+                .toList();
+    }
+
+    private void type(String text) {
+        model.missingSecrets()
+                .fieldsProperty()
+                .getValue()
+                .getFirst()
+                .textProperty()
+                .set(text);
+    }
+
+    @Test
+    void promptsForPasswordOfExistingNodesDuringChecks() {
+        workbench.preflight = spec -> new Report(
+                UiSamples.NOW,
+                spec.nodes().stream()
+                        .map(node -> new Finding(
+                                "ssh",
+                                node.name(),
+                                workbench.secrets.containsKey(SecretRef.sudoPassword(node.name()))
+                                        ? Status.OK
+                                        : Status.BLOCKING,
+                                "",
+                                workbench.secrets.containsKey(SecretRef.sudoPassword(node.name())) ? null : SUDO))
+                        .toList());
+        model.nodes().field("nodes.ssh.sudo-password").textProperty().set("of node4 alone");
+        model.next();
+        assertEquals(
+                List.of("node1", "node2", "node3"),
+                model.nodes().preflight().unresolvedFindings().stream()
+                        .map(Finding::node)
+                        .toList(),
+                "the look at them would be refused later");
+        assertEquals(List.of("ssh.sudo-password"), requestedFields());
+        assertEquals(
+                Optional.of(ProblemCode.SUDO_PASSWORD_MISSING),
+                model.missingSecrets()
+                        .fieldsProperty()
+                        .getValue()
+                        .getFirst()
+                        .problemProperty()
+                        .get()
+                        .map(Problem::code));
+        model.next();
+        assertEquals(Step.CHECKS, model.stepProperty().getValue());
+        type("of all");
+        model.next();
+        assertEquals(List.of(), model.nodes().preflight().unresolvedFindings());
+        assertEquals(Secret.of("of all"), workbench.secrets.get(SecretRef.sudoPassword("node1")));
+        assertEquals(Secret.of("of node4 alone"), workbench.secrets.get(SecretRef.sudoPassword("node4")));
+        model.next();
+        assertEquals(Step.REVIEW, model.stepProperty().getValue());
+        model.cancel();
+        assertEquals(
+                "of all", clusterNodes.field("ssh.sudo-password").textProperty().get(), "nobody has to type it again");
+    }
+
+    @Test
+    void repeatsIncompleteDryRunBeforeStarting() {
+        model.next();
+        workbench.accessProblem = Optional.of(SUDO);
+        model.next();
+        assertEquals(List.of("ssh.sudo-password", RecoveryPassphrasePrompt.PATH), requestedFields());
+        assertEquals(List.of(), model.problemsProperty().getValue(), "a field stands for it");
+        assertFalse(model.canContinue());
+        type("of all");
+        assertTrue(model.canContinue());
+        workbench.accessProblem = Optional.empty();
+        model.next();
+        assertFalse(model.missingSecrets().isBlocked());
+        assertEquals(
+                List.of(ProblemCode.OTHERS_WOULD_CHANGE),
+                model.problemsProperty().getValue().stream().map(Problem::code).toList(),
+                "it is seen now");
+        assertEquals(List.of(), started);
+    }
+}

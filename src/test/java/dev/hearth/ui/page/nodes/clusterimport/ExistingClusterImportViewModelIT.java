@@ -1,0 +1,210 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.clusterimport;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.clusterimport.ClusterImport.Imported;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.hostkey.HostKeyPrompt;
+import dev.hearth.ui.hostkey.UnconfirmedHostKey;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ExistingClusterImportViewModelIT {
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final PageContext context = new PageContext(
+            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
+    private final ExistingClusterImportViewModel model = new ExistingClusterImportViewModel(context);
+    private final List<Imported> imported = new ArrayList<>();
+
+    private void enterServer() {
+        model.arrival().onImported(imported::add);
+        model.name().textProperty().set("home");
+        model.nodes().field("nodes.host").textProperty().set("192.168.1.11");
+        model.nodes().field("ssh.user").textProperty().set("admin");
+        model.nodes().field("ssh.login").textProperty().set("password");
+        model.nodes().field("ssh.password").textProperty().set("canary-password");
+        model.nodes().field("ssh.sudo").textProperty().set("none");
+    }
+
+    private HostKeyPrompt hostKeyQuestion() {
+        return model.arrival().hostKeyCheck().promptProperty().get().orElseThrow();
+    }
+
+    private boolean hasResult() {
+        return model.lookupProperty().getValue().value().isPresent();
+    }
+
+    @Test
+    void confirmsHostKeysBeforeInspectingAndOpening() {
+        workbench.adoption = Optional.of(UiSamples.adoption());
+        enterServer();
+        model.lookUp();
+        hostKeyQuestion().answer().accept(false);
+        assertEquals(0, workbench.adoptionCount);
+        assertFalse(model.busyProperty().getValue());
+        model.lookUp();
+        assertTrue(model.busyProperty().getValue());
+        hostKeyQuestion().answer().accept(true);
+        assertTrue(hasResult());
+        assertEquals(List.of(), workbench.saved, "nothing is kept before somebody wants it");
+        model.open();
+        assertEquals(
+                List.of("node2", "node3"),
+                hostKeyQuestion().keys().stream().map(UnconfirmedHostKey::node).toList());
+        hostKeyQuestion().answer().accept(true);
+        assertEquals(List.of(new Imported(workbench.adoption.get().draft(), true)), imported);
+        assertEquals(
+                List.of("home"),
+                workbench.saved.stream().map(ClusterDraft::name).toList());
+        assertEquals(List.of("home"), workbench.built);
+    }
+
+    @Test
+    void takesServerFromKubeconfig() {
+        workbench.servers = Optional.of(List.of(
+                new ClusterDraft.Node("node2", "192.168.1.12", "", "server", "", ClusterDraft.Ssh.empty()),
+                new ClusterDraft.Node("node1", "192.168.1.11", "", "server", "", ClusterDraft.Ssh.empty())));
+        model.loadKubeconfig(Path.of("kubeconfig"));
+        assertEquals(
+                "192.168.1.12", model.nodes().field("nodes.host").textProperty().get());
+        assertEquals(workbench.servers, model.serversProperty().getValue().value());
+    }
+
+    @Test
+    void keepsInputWhenKubeconfigIsUnusable() {
+        workbench.adoption = Optional.of(UiSamples.adoption());
+        workbench.hosts.pinned.add("192.168.1.11");
+        enterServer();
+        model.loadKubeconfig(Path.of("kubeconfig"));
+        assertEquals(
+                Optional.of(ProblemCode.ADOPT_KUBECONFIG),
+                model.problemProperty().getValue().map(Problem::code));
+        assertEquals(
+                "192.168.1.11", model.nodes().field("nodes.host").textProperty().get());
+        model.lookUp();
+        assertEquals(Optional.empty(), model.problemProperty().getValue());
+        assertTrue(hasResult());
+    }
+
+    @Test
+    void transfersSecretsOnImportAndDiscardsThemOtherwise() {
+        workbench.adoption = Optional.of(UiSamples.adoption());
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        enterServer();
+        model.lookUp();
+        assertEquals(Optional.of(Secret.of("canary-password")), workbench.find(SecretRef.sshPassword("server")));
+        NodesViewModel pages = new NodesViewModel(context);
+        model.arrival().onImported(plan -> model.transferSecrets(pages, plan.draft()));
+        model.open();
+        model.cancel();
+        assertEquals(Optional.of(Secret.of("canary-password")), workbench.find(SecretRef.sshPassword("node3")));
+        assertEquals(Optional.empty(), workbench.find(SecretRef.sshPassword("server")));
+        ExistingClusterImportViewModel other = new ExistingClusterImportViewModel(context);
+        other.nodes().field("ssh.password").textProperty().set("canary-other");
+        other.cancel();
+        assertFalse(workbench.secrets.containsValue(Secret.of("canary-other")));
+    }
+
+    @Test
+    void importsIncompletePlanAsDraft() {
+        workbench.adoption = Optional.of(UiSamples.incompleteAdoption());
+        workbench.hosts.pinned.add("192.168.1.11");
+        enterServer();
+        model.lookUp();
+        List<ProblemCode> problemCodes = model.lookupProperty().getValue().value().orElseThrow().problems().stream()
+                .map(Problem::code)
+                .toList();
+        assertEquals(List.of(ProblemCode.FIELD_EMPTY), problemCodes);
+        model.open();
+        assertEquals(List.of(false), imported.stream().map(Imported::complete).toList());
+        assertEquals(List.of(), workbench.built);
+    }
+
+    /** The consequences of having no VIP are explained, but no input is required. */
+    @Test
+    void importsClusterWithoutVip() {
+        workbench.adoption = Optional.of(UiSamples.adoptionWithoutVip());
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        enterServer();
+        model.lookUp();
+        ExistingClusterImportViewModel.Inspection result =
+                model.lookupProperty().getValue().value().orElseThrow();
+        assertEquals(
+                List.of(ProblemCode.ADOPT_NO_VIP),
+                result.problems().stream().map(Problem::code).toList());
+        assertTrue(result.spec().isPresent());
+        model.open();
+        assertEquals(List.of(true), imported.stream().map(Imported::complete).toList());
+        assertEquals(List.of("home"), workbench.built);
+    }
+
+    @Test
+    void keepsInputAfterFailureAndBack() {
+        workbench.hosts.pinned.add("192.168.1.11");
+        enterServer();
+        model.lookUp();
+        assertEquals(
+                Optional.of(ProblemCode.ADOPT_NO_SERVER),
+                model.lookupProperty().getValue().problem().map(Problem::code));
+        workbench.adoption = Optional.of(UiSamples.adoption());
+        model.lookUp();
+        assertTrue(hasResult());
+        model.back();
+        assertFalse(hasResult());
+        assertEquals(
+                "192.168.1.11", model.nodes().field("nodes.host").textProperty().get());
+        assertEquals(
+                "canary-password",
+                model.nodes().field("ssh.password").textProperty().get());
+    }
+
+    @Test
+    void rejectsDuplicateNameBeforeInspecting() {
+        workbench.saved.add(UiSamples.draft());
+        workbench.listed.add(new dev.hearth.port.ClusterStore.StoredCluster(
+                "home", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
+        workbench.hosts.pinned.add("192.168.1.11");
+        enterServer();
+        model.lookUp();
+        assertEquals(
+                Optional.of(ProblemCode.CLUSTER_ALREADY_HERE),
+                model.lookupProperty().getValue().problem().map(Problem::code));
+        assertEquals(0, workbench.adoptionCount);
+    }
+
+    @Test
+    void reportsMissingInputAtItsField() {
+        model.lookUp();
+        assertEquals(
+                Optional.of(ProblemCode.FIELD_EMPTY),
+                model.name().problemProperty().get().map(Problem::code));
+        assertEquals(
+                Optional.of(ProblemCode.FIELD_EMPTY),
+                model.nodes().field("nodes.host").problemProperty().get().map(Problem::code));
+        enterServer();
+        model.nodes().field("nodes.host").textProperty().set("pi.home.arpa");
+        model.lookUp();
+        assertTrue(
+                model.nodes().field("nodes.address").problemProperty().get().isPresent(),
+                "a name needs an address beside it");
+        assertEquals(0, workbench.adoptionCount);
+    }
+}

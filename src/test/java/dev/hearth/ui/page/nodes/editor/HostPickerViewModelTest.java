@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.editor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.Node;
+import dev.hearth.domain.cluster.ClusterDraft.Ssh;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.ssh.SshHost;
+import dev.hearth.domain.ssh.SshHostList;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.page.nodes.editor.HostPickerViewModel.Source;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+class HostPickerViewModelTest {
+    private static final SshHost PI = new SshHost("Pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false);
+
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final NodesViewModel nodes = new NodesViewModel(new PageContext(
+            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+    private final HostPickerViewModel picker = nodes.hostPicker();
+
+    @Test
+    void pastedHostsFillEmptyNodesAndShareCommonSettings() {
+        nodes.onEnter();
+        picker.open("pi@192.168.1.11:2222\npi@192.168.1.12:2222\n\npi@192.168.1.13:2222\npi@192.168.1.14:2222\n");
+        assertEquals(4, picker.selectedProperty().get().size(), "what was pasted is wanted");
+        picker.addSelected();
+        assertEquals(
+                List.of("node1", "node2", "node3", "node4"),
+                draft.get().nodes().stream().map(Node::name).toList());
+        assertEquals(
+                List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"),
+                draft.get().nodes().stream().map(Node::host).toList());
+        assertEquals(new Ssh("pi", "2222", "", "", "", ""), draft.get().ssh());
+        assertTrue(draft.get().nodes().stream().allMatch(node -> node.ssh().equals(Ssh.empty())));
+        assertEquals(0, nodes.selectedProperty().get());
+        nodes.history().undo();
+        assertEquals(
+                List.of("", "", ""),
+                draft.get().nodes().stream().map(Node::host).toList());
+    }
+
+    @Test
+    void configuredHostKeepsAliasAndSshSettings() {
+        workbench.ssh.hosts.add(PI);
+        workbench.ssh.hosts.add(new SshHost("router", "192.168.1.1", "", "", "", "", false));
+        draft.set(UiSamples.draft());
+        picker.open("");
+        assertTrue(picker.selectedProperty().get().isEmpty(), "the user says which");
+        picker.setSelected(PI, true);
+        picker.addSelected();
+        Node added = draft.get().nodes().getLast();
+        assertEquals(
+                new Node("pi4", "192.168.1.21", "", "server", "", new Ssh("pi", "2222", "key", "~/.ssh/pi", "", "")),
+                added);
+        assertEquals("", draft.get().ssh().port(), "the others are reached as before");
+        assertEquals("admin", draft.get().ssh().user());
+        assertFalse(picker.openProperty().getValue());
+    }
+
+    @Test
+    void configuredHostUsesOpenSshDefaultsForUnsetValues() {
+        SshHost far = new SshHost("far", "10.0.0.21", "pi", "2222", "~/.ssh/far", "gate@10.0.0.1", false);
+        SshHost near = new SshHost("near", "192.168.1.22", "pi", "", "", "", false);
+        workbench.ssh.hosts.addAll(List.of(far, near));
+        for (SshHost host : List.of(far, near)) {
+            picker.open("");
+            picker.setSelected(host, true);
+            picker.addSelected();
+        }
+        assertEquals(
+                new Ssh("pi", "2222", "", "~/.ssh/far", "", "gate@10.0.0.1"),
+                draft.get().ssh());
+        assertEquals(
+                List.of(Ssh.empty(), new Ssh("", "22", "key", "~/.ssh/id_ed25519", "", "none")),
+                draft.get().nodes().stream().map(Node::ssh).toList());
+        picker.open("pi@192.168.1.23");
+        picker.addSelected();
+        assertEquals(Ssh.empty(), draft.get().nodes().getLast().ssh(), "a line that was pasted is as all");
+    }
+
+    @Test
+    void offersScannedSshHostsAndMarksExistingNodes() {
+        draft.set(UiSamples.draft());
+        draft.occupancyProperty().set(UiSamples.occupancy());
+        picker.open("");
+        List<HostPickerViewModel.Candidate> candidates =
+                picker.candidatesProperty().get();
+        assertEquals(
+                List.of("192.168.1.11", "192.168.1.12", "192.168.1.40"),
+                candidates.stream().map(value -> value.host().host()).toList());
+        assertEquals(
+                List.of(true, true, false),
+                candidates.stream()
+                        .map(HostPickerViewModel.Candidate::alreadyNode)
+                        .toList());
+        assertTrue(candidates.stream().allMatch(value -> value.source() == Source.SEEN));
+        picker.pastedProperty().set("ann@192.168.1.40\nwhat?");
+        assertEquals(
+                Source.PASTED,
+                picker.candidatesProperty().get().getFirst().source(),
+                "whoever is there twice stands where he was written");
+        assertEquals(List.of(new SshHostList.InvalidLine(2, "what?")), picker.invalidLines());
+    }
+
+    @Test
+    void selectsPastedHostsEvenIfAlreadyScanned() {
+        draft.set(UiSamples.draft());
+        draft.occupancyProperty().set(UiSamples.occupancy());
+        picker.open("");
+        picker.pastedProperty().set("192.168.1.40\n192.168.1.41");
+        assertEquals(
+                List.of("192.168.1.40", "192.168.1.41"),
+                picker.selectedProperty().get().stream().map(SshHost::host).toList());
+    }
+
+    @Test
+    void addsNoNodesWhenClusterChangesDuringResolution() {
+        List<Runnable> pending = new ArrayList<>();
+        NodesViewModel deferred = new NodesViewModel(new PageContext(
+                workbench, draft, Texts.forLocale(Locale.ENGLISH), pending::add, Runnable::run, () -> UiSamples.NOW));
+        draft.open(UiSamples.draft());
+        deferred.hostPicker().open("ann@pi1.lan\nann@pi2.lan");
+        deferred.hostPicker().addSelected();
+        assertTrue(deferred.hostPicker().openProperty().getValue(), "a click on another button comes too early");
+        deferred.reset();
+        draft.open(UiSamples.draft().withName("other"));
+        pending.forEach(Runnable::run);
+        assertEquals(UiSamples.draft().nodes(), draft.get().nodes());
+        assertFalse(deferred.hostPicker().openProperty().getValue());
+    }
+
+    @Test
+    void scansLanExceptWorkstation() {
+        draft.set(UiSamples.draft());
+        Ipv4 localAddress = workbench.network.interfaces().getFirst().address();
+        List<Ipv4> scanned = new ArrayList<>();
+        workbench.networkScanner = (targets, known, done) -> {
+            scanned.addAll(targets);
+            return UiSamples.occupancy();
+        };
+        picker.open("");
+        assertTrue(picker.candidatesProperty().get().isEmpty());
+        picker.toggleScan();
+        assertEquals(253, scanned.size());
+        assertFalse(scanned.contains(localAddress));
+        assertEquals(
+                List.of("192.168.1.11", "192.168.1.12", "192.168.1.40"),
+                picker.candidatesProperty().get().stream()
+                        .map(value -> value.host().host())
+                        .toList());
+        assertEquals(3, draft.occupancyProperty().get().sshDevices().size(), "the map shows them too");
+        assertFalse(picker.scanningProperty().getValue());
+        assertFalse(picker.isPartialScan());
+
+        scanned.clear();
+        ClusterDraft.Network lan = UiSamples.draft().network();
+        draft.edit(value -> value.withNetwork(
+                new ClusterDraft.Network("192.168.0.0/16", lan.gateway(), lan.dns(), "", "", "", "", "")));
+        picker.toggleScan();
+        assertTrue(picker.isPartialScan(), "that is said");
+        assertTrue(
+                scanned.contains(Ipv4.of("192.168.1.160")) && !scanned.contains(Ipv4.of("192.168.7.160")),
+                "who is near this computer is asked");
+    }
+
+    @Test
+    void resolvesHostName() {
+        workbench.network.names.put("pi5.home.arpa", Ipv4.of("192.168.1.25"));
+        draft.set(UiSamples.draft());
+        picker.open("pi5.home.arpa");
+        picker.addSelected();
+        assertEquals("192.168.1.25", draft.get().nodes().getLast().address());
+    }
+
+    @Test
+    void distinguishesHostListFromSingleHost() {
+        assertTrue(HostPickerViewModel.isHostList("ann@192.168.1.11\n192.168.1.12"));
+        assertTrue(HostPickerViewModel.isHostList("ssh ann@node1.lan -p 2222"));
+        assertFalse(HostPickerViewModel.isHostList("192.168.1.11\n"));
+        assertFalse(HostPickerViewModel.isHostList("some\nwords here"));
+    }
+}

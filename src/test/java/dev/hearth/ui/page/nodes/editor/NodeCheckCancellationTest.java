@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.nodes.editor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.Preflight;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.page.nodes.preflight.PreflightViewModel;
+import dev.hearth.ui.page.nodes.ssh.NodeConnectionStatus;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The test thread runs the tasks meant for the FX thread, which makes their order deterministic. */
+@Timeout(30)
+class NodeCheckCancellationTest {
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final BlockingQueue<Runnable> ui = new LinkedBlockingQueue<>();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final NodesViewModel nodes = new NodesViewModel(new PageContext(
+            workbench,
+            draft,
+            Texts.forLocale(Locale.ENGLISH),
+            ui::add,
+            task -> Thread.ofVirtual().start(task),
+            () -> UiSamples.NOW));
+    private final CountDownLatch started = new CountDownLatch(1);
+    private final CountDownLatch interrupted = new CountDownLatch(1);
+
+    @BeforeEach
+    void open() {
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        draft.set(UiSamples.draft());
+        nodes.select(0);
+    }
+
+    @Test
+    void stoppedPreflightIsInterruptedAndReset() throws Exception {
+        workbench.preflight = spec -> blockUntilInterrupted();
+        nodes.runPreflight(() -> {});
+        await(started);
+        assertTrue(nodes.stop());
+        assertEquals(
+                PreflightViewModel.Phase.NOT_RUN,
+                nodes.preflight().stateProperty().get().phase());
+        assertTrue(interrupted.await(10, TimeUnit.SECONDS));
+        assertFalse(nodes.stop());
+    }
+
+    @Test
+    void stoppedRecheckKeepsPreviousReport() throws Exception {
+        workbench.preflight = spec -> UiSamples.reportWithFindings();
+        nodes.runPreflight(() -> {});
+        runUntil(PreflightViewModel.Phase.FINISHED);
+        workbench.preflight = spec -> blockUntilInterrupted();
+        nodes.runPreflight(() -> {});
+        await(started);
+        assertEquals(
+                PreflightViewModel.Phase.RUNNING,
+                nodes.preflight().stateProperty().get().phase());
+        nodes.stop();
+        assertTrue(nodes.preflight().isResultCurrent());
+        assertEquals(
+                UiSamples.reportWithFindings().findings().size(),
+                nodes.preflight()
+                        .stateProperty()
+                        .get()
+                        .report()
+                        .orElseThrow()
+                        .findings()
+                        .size());
+        workbench.preflight = spec -> new Preflight.Report(UiSamples.NOW, List.of());
+        nodes.runPreflight(() -> {});
+        runUntil(PreflightViewModel.Phase.FINISHED);
+        assertEquals(
+                0,
+                nodes.preflight()
+                        .stateProperty()
+                        .get()
+                        .report()
+                        .orElseThrow()
+                        .findings()
+                        .size());
+    }
+
+    @Test
+    void stoppedConnectionTestRestoresStatusAndCanRestart() throws Exception {
+        workbench.hosts.onConnect = this::blockUntilInterrupted;
+        nodes.testConnection();
+        await(started);
+        assertEquals(NodeConnectionStatus.State.TESTING, state());
+        nodes.toggleConnectionTest();
+        assertEquals(NodeConnectionStatus.State.UNTESTED, state());
+        assertTrue(interrupted.await(10, TimeUnit.SECONDS));
+        workbench.hosts.onConnect = () -> null;
+        nodes.toggleConnectionTest();
+        while (state() == NodeConnectionStatus.State.TESTING) {
+            runNextUiTask();
+        }
+        assertEquals(NodeConnectionStatus.State.CONNECTED, state());
+    }
+
+    @Test
+    void leavingPageStopsRunningChecks() throws Exception {
+        workbench.preflight = spec -> blockUntilInterrupted();
+        nodes.runPreflight(() -> {});
+        await(started);
+        nodes.onLeave();
+        assertTrue(interrupted.await(10, TimeUnit.SECONDS));
+    }
+
+    private NodeConnectionStatus.State state() {
+        return nodes.connections().statusOf(draft.get().nodes().getFirst()).state();
+    }
+
+    private Preflight.Report blockUntilInterrupted() throws InterruptedException {
+        started.countDown();
+        try {
+            new CountDownLatch(1).await();
+            throw new AssertionError("nobody counts it down");
+        } catch (InterruptedException e) {
+            interrupted.countDown();
+            throw e;
+        }
+    }
+
+    private void runUntil(PreflightViewModel.Phase phase) throws InterruptedException {
+        while (nodes.preflight().stateProperty().get().phase() != phase) {
+            runNextUiTask();
+        }
+    }
+
+    private void runNextUiTask() throws InterruptedException {
+        ui.take().run();
+    }
+
+    /** Runs queued FX thread tasks until the latch is released. */
+    private void await(CountDownLatch latch) throws InterruptedException {
+        while (latch.getCount() > 0) {
+            Runnable task = ui.poll(10, TimeUnit.MILLISECONDS);
+            if (task != null) {
+                task.run();
+            }
+        }
+    }
+}

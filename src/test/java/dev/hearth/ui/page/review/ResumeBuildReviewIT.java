@@ -1,0 +1,139 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.review;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.Node;
+import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.Preflight;
+import dev.hearth.simulator.clock.FastForwardClock;
+import dev.hearth.ui.Workbench.ActiveRun;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.wizard.PageContext;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Reviews an interrupted build, whose remaining work is found by probing the nodes. */
+class ResumeBuildReviewIT {
+    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    private final ClusterDraft initialDraft = workbench
+            .initialDraft()
+            .withPlatform(workbench.initialDraft().platform().withScope("control-plane"));
+    private final DraftModel draft = new DraftModel(workbench::check, initialDraft);
+
+    @AfterEach
+    void close() {
+        workbench.close();
+    }
+
+    @Test
+    void countsRemainingChanges() throws Exception {
+        assertEquals(
+                "Build cluster on 3 nodes", review().primaryText().getValue().replace("_", ""));
+        runInterruptedBuild();
+        String buttonText = review().primaryText().getValue().replace("_", "");
+        assertTrue(buttonText.matches("Continue: [0-9]+ changes left"), buttonText);
+        finishBuild();
+        assertEquals("Continue", review().primaryText().getValue().replace("_", ""), "nothing is left");
+    }
+
+    @Test
+    void requiresPreflightOnlyForNewMachine() throws Exception {
+        pinHostKeys();
+        List<Preflight.Finding> findings =
+                workbench.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE);
+        assertTrue(requiresPreflight());
+        runInterruptedBuild();
+        assertFalse(requiresPreflight(), "two of the machines have no k3s yet, and are those that were checked");
+        assertEquals(
+                findings,
+                workbench.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE),
+                "whoever checks them all the same finds nothing else");
+        replaceLastNode();
+        assertTrue(requiresPreflight(), "another machine has its name");
+        draft.set(initialDraft);
+        finishBuild();
+        assertFalse(requiresPreflight());
+        replaceLastNode();
+        assertTrue(requiresPreflight());
+    }
+
+    /** Replaces the last machine with one that is not in the cluster. */
+    private void replaceLastNode() throws Exception {
+        List<Node> nodes = new ArrayList<>(initialDraft.nodes());
+        Node last = nodes.removeLast();
+        nodes.add(new Node(last.name(), "192.168.5.14", "", last.role(), last.networkInterface(), last.ssh()));
+        draft.set(initialDraft.withNodes(nodes));
+        pinHostKeys();
+    }
+
+    private void pinHostKeys() throws Exception {
+        for (var node : draft.spec().orElseThrow().nodes()) {
+            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+        }
+    }
+
+    private void runInterruptedBuild() throws Exception {
+        pinHostKeys();
+        CompletableFuture<ActiveRun> handle = new CompletableFuture<>();
+        handle.complete(workbench.start(
+                workbench.prepare(draft.spec().orElseThrow()),
+                RunEvent.Mode.APPLY,
+                entry -> {
+                    if (entry.event() instanceof RunEvent.StepDone done
+                            && done.step().value().equals("cluster/start-server")) {
+                        handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
+                    }
+                },
+                line -> {}));
+        assertEquals(RunEvent.Outcome.CANCELLED, handle.join().await());
+    }
+
+    private void finishBuild() throws Exception {
+        assertEquals(
+                RunEvent.Outcome.READY,
+                workbench
+                        .start(
+                                workbench.prepare(draft.spec().orElseThrow()),
+                                RunEvent.Mode.APPLY,
+                                entry -> {},
+                                line -> {})
+                        .await());
+    }
+
+    private boolean requiresPreflight() throws Exception {
+        return review().problems().getValue().stream().anyMatch(problem -> problem.code() == ProblemCode.CHECKS_OPEN);
+    }
+
+    private ReviewViewModel review() throws Exception {
+        ConcurrentLinkedQueue<Runnable> ui = new ConcurrentLinkedQueue<>();
+        ReviewViewModel model = new ReviewViewModel(new PageContext(
+                workbench, draft, Texts.forLocale(Locale.ENGLISH), ui::add, Runnable::run, workbench.clock()));
+        model.setPreflightBlocker(() -> Optional.of(Problem.blocking(ProblemCode.CHECKS_OPEN, Map.of())));
+        model.onEnter();
+        while (model.stateProperty().get().phase() != ReviewViewModel.Phase.FINISHED) {
+            Runnable next = ui.poll();
+            if (next != null) {
+                next.run();
+            } else {
+                Thread.onSpinWait();
+            }
+        }
+        return model;
+    }
+}

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.review;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import java.util.Locale;
+import javafx.scene.Scene;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.StackPane;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class ScriptDialogIT {
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final PageContext context = new PageContext(
+            workbench,
+            new DraftModel(workbench::check, UiSamples.draft()),
+            Texts.forLocale(Locale.ENGLISH),
+            Runnable::run,
+            Runnable::run,
+            () -> UiSamples.NOW);
+    private final ReviewViewModel model = new ReviewViewModel(context);
+    private final ExportViewModel exports = new ExportViewModel(context);
+
+    /** List views consume the Escape key themselves. */
+    @Test
+    void closesOnEscapeInListAndWhenPageIsLeft() {
+        Stage stage = Fx.get(() -> Screenshots.show(
+                Theme.LIGHT,
+                new StackPane(
+                        new ReviewPage(model, exports, context.texts(), context.clock(), new FakeDesktopIntegration())
+                                .view()),
+                1048,
+                684));
+        Fx.run(exports::showScript);
+        assertEquals(1, openDialogCount(stage.getScene()));
+        Fx.run(() -> stage.getScene()
+                .lookup("#script-lines")
+                .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+        assertEquals(0, openDialogCount(stage.getScene()));
+        Fx.run(exports::showScript);
+        Fx.run(model::onLeave);
+        assertEquals(0, openDialogCount(stage.getScene()));
+        Fx.run(stage::close);
+    }
+
+    private static int openDialogCount(Scene scene) {
+        return Fx.get(() -> scene.getRoot().lookupAll("#script-dialog").size());
+    }
+}

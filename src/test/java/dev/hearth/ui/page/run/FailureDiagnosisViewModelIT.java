@@ -1,0 +1,304 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import atlantafx.base.theme.Styles;
+import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.FailureDiagnostics;
+import dev.hearth.port.Preflight.Finding;
+import dev.hearth.port.Preflight.RemediationOffer;
+import dev.hearth.port.Preflight.Status;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.ClippingCheck;
+import dev.hearth.ui.testing.DirectRelay;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class FailureDiagnosisViewModelIT {
+    private static final Finding CLOCK = new Finding(
+                    "time.skew",
+                    "node2",
+                    Status.BLOCKING,
+                    "7 min",
+                    Problem.blocking(
+                            ProblemCode.PREFLIGHT_CLOCK, Map.of("node", "node2", "found", "7 min", "required", "5 s")))
+            .withOffers(
+                    List.of(new RemediationOffer(Remediation.TIME_SYNC, "node2", List.of("timedatectl set-ntp true"))));
+    private static final Finding PORTS = new Finding(
+            "net.mesh.ports",
+            "node1",
+            Status.BLOCKING,
+            "node2 8472/udp",
+            Problem.blocking(
+                    ProblemCode.PREFLIGHT_MESH_PORTS,
+                    Map.of("node", "node1", "found", "node2 8472/udp", "required", "8472/udp")));
+    private static final Finding DISK = new Finding(
+            "res.fsync",
+            "node2",
+            Status.SHOULD_FIX,
+            "41.0 ms",
+            Problem.warning(
+                    ProblemCode.PREFLIGHT_DISK_SLOW, Map.of("node", "node2", "found", "41.0 ms", "required", "10 ms")));
+
+    private final ScriptedRun scenario = new ScriptedRun(3);
+    private final Texts texts = Texts.forLocale(Locale.ENGLISH);
+    private final List<FailureDiagnostics.Failure> diagnosed = new ArrayList<>();
+
+    private FailureDiagnostics diagnosisFinding(Finding... causes) {
+        return (spec, failures) -> {
+            diagnosed.addAll(failures);
+            return failure -> List.of(causes);
+        };
+    }
+
+    @Test
+    void includesCausesInReport() {
+        RunViewModel model =
+                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new FailureDiagnosisViewModel(
+                model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run);
+        scenario.diagnosis = diagnosisFinding(CLOCK, PORTS);
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        model.onEnter();
+        scenario.runUntilJoins().failStep("node2/join-server").end(RunEvent.Outcome.FAILED);
+        String report = model.report(causes::causesOf).orElseThrow().text();
+        assertTrue(
+                report.matches(
+                        "(?s).*FAILED +node2/join-server\n.*likely cause: preflight-clock \\{.*found=7 min.*}\n +likely cause: preflight-mesh-ports .*"),
+                report);
+        assertEquals(2, report.split("likely cause", -1).length - 1, "of the step that has failed alone");
+    }
+
+    @Test
+    void diagnosesFailureAndAddsRemediationToPlan() {
+        RunViewModel model =
+                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new FailureDiagnosisViewModel(
+                model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run);
+        scenario.diagnosis = diagnosisFinding(CLOCK, DISK);
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        model.begin(scenario.prepared);
+        scenario.runUntilJoins().startJoin("node2/join-server", 1).failStep("node2/join-server");
+        int step = scenario.ordinal("node2/join-server");
+        assertEquals(
+                List.of(ProblemCode.STEP_TIMEOUT),
+                diagnosed.stream().map(failure -> failure.problem().code()).toList());
+        assertEquals(
+                List.of("node2"),
+                diagnosed.stream().map(FailureDiagnostics.Failure::node).toList());
+        assertEquals(List.of(CLOCK, DISK), causes.causesOf(step));
+        assertTrue(causes.canRemediate(CLOCK));
+        assertFalse(causes.canRemediate(DISK));
+        causes.remediate(CLOCK);
+        assertEquals(1, scenario.startedModes.size(), "while other branches go on, nothing begins");
+        double reached = model.progressProperty().get();
+        int lines = model.log().all().size();
+        scenario.end(RunEvent.Outcome.FAILED);
+        causes.remediate(CLOCK);
+        assertEquals(2, scenario.startedModes.size());
+        assertEquals(
+                Set.of("node2/time.sync"),
+                model.planProperty().getValue().orElseThrow().spec().decisions().remediations());
+        assertEquals(
+                model.planProperty().getValue(),
+                scenario.draft.preparedProperty().get(),
+                "or the page would begin the old plan when it is entered");
+        assertTrue(
+                model.progressProperty().get() >= reached && model.log().all().size() >= lines,
+                "what was reached and said stays");
+        assertEquals(Optional.empty(), causes.diagnosisProperty().getValue().result(), "that was about the run before");
+    }
+
+    @Test
+    void startsOnceWhenPressedTwice() {
+        List<Runnable> pending = new ArrayList<>();
+        RunViewModel model =
+                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes =
+                new FailureDiagnosisViewModel(model, scenario.draft, scenario.workbench(), Runnable::run, pending::add);
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        model.begin(scenario.prepared);
+        scenario.runUntilJoins()
+                .startJoin("node2/join-server", 1)
+                .failStep("node2/join-server")
+                .end(RunEvent.Outcome.FAILED);
+        causes.remediate(CLOCK);
+        causes.remediate(CLOCK);
+        List.copyOf(pending).forEach(Runnable::run);
+        assertEquals(2, scenario.startedModes.size(), "the run that failed, and one that goes on");
+    }
+
+    @Test
+    void keepsStateWhenStartIsRefused() {
+        RunViewModel model =
+                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new FailureDiagnosisViewModel(
+                model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run);
+        scenario.diagnosis = diagnosisFinding(CLOCK);
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        model.begin(scenario.prepared);
+        scenario.runUntilJoins()
+                .startJoin("node2/join-server", 1)
+                .failStep("node2/join-server")
+                .end(RunEvent.Outcome.FAILED);
+        int step = scenario.ordinal("node2/join-server");
+        scenario.startFailure =
+                Optional.of(Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", "journal.jsonl")));
+        for (Runnable attempt : List.<Runnable>of(model::retry, () -> causes.remediate(CLOCK))) {
+            attempt.run();
+            assertFalse(model.isRunning());
+            assertFalse(model.noticeProperty().get().isEmpty());
+            assertEquals(List.of(CLOCK), causes.causesOf(step));
+            assertEquals(
+                    List.of(ProblemCode.STEP_TIMEOUT),
+                    model.problems().getValue().stream().map(Problem::code).toList());
+        }
+        scenario.startFailure = Optional.empty();
+        causes.remediate(CLOCK);
+        assertEquals(2, scenario.startedModes.size());
+        assertEquals(
+                Set.of("node2/time.sync"),
+                model.planProperty().getValue().orElseThrow().spec().decisions().remediations());
+    }
+
+    @Test
+    void doesNotStartAfterUserLeavesPage() {
+        List<Runnable> pending = new ArrayList<>();
+        RunViewModel model =
+                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes =
+                new FailureDiagnosisViewModel(model, scenario.draft, scenario.workbench(), Runnable::run, pending::add);
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        model.begin(scenario.prepared);
+        scenario.runUntilJoins()
+                .startJoin("node2/join-server", 1)
+                .failStep("node2/join-server")
+                .end(RunEvent.Outcome.FAILED);
+        causes.remediate(CLOCK);
+        model.onLeave();
+        List.copyOf(pending).forEach(Runnable::run);
+        assertEquals(1, scenario.startedModes.size());
+        assertEquals(
+                Optional.empty(),
+                scenario.draft.preparedProperty().get(),
+                "or the page would begin it when it is entered");
+    }
+
+    @Test
+    void showsLikeliestAndOtherCauses() {
+        ScriptedRun uiScenario = new ScriptedRun(3);
+        uiScenario.diagnosis = diagnosisFinding(CLOCK, PORTS, DISK);
+        Stage stage = open(uiScenario, Theme.LIGHT);
+        uiScenario
+                .runUntilJoins()
+                .startJoin("node2/join-server", 1)
+                .advanceSeconds(294)
+                .failStep("node2/join-server");
+        Fx.await(
+                "the cause is found",
+                () -> stage.getScene().lookup("#run-card-mend") instanceof Button remediateButton
+                        && remediateButton.isVisible());
+        assertTrue(Fx.get(() -> stage.getScene().lookup("#run-card-stop").isVisible()), "other branches go on");
+        uiScenario.end(RunEvent.Outcome.FAILED);
+        Fx.await(
+                "it may be mended",
+                () -> !stage.getScene().lookup("#run-card-mend").isDisabled());
+        assertEquals(
+                List.of(),
+                Fx.get(() -> AccessibilityCheck.findViolations(stage.getScene().getRoot())));
+        Screenshots.takeInBothThemes(stage, "run-causes", theme -> {});
+        assertEquals(
+                List.of(),
+                Fx.get(() -> ClippingCheck.findClipped(stage.getScene().getRoot()).stream()
+                        .filter(message -> message.contains("is cut"))
+                        .toList()));
+        Fx.run(() -> ((Button) stage.getScene().lookup("#run-card-mend")).fire());
+        Fx.await("the run goes on", () -> uiScenario.startedModes.size() == 2);
+        Fx.await(
+                "what was red has gone",
+                () -> stage.getScene().lookup("#run-card-mend") == null
+                        && stage.getScene().lookup(".run-problem") == null);
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void placesRemediationButtonBesideItsCause() {
+        ScriptedRun uiScenario = new ScriptedRun(3);
+        uiScenario.diagnosis = diagnosisFinding(PORTS, CLOCK);
+        Stage stage = open(uiScenario, Theme.LIGHT);
+        uiScenario
+                .runUntilJoins()
+                .startJoin("node2/join-server", 1)
+                .failStep("node2/join-server")
+                .end(RunEvent.Outcome.FAILED);
+        Fx.await(
+                "the cause is found",
+                () -> stage.getScene().lookup("#run-card-mend") instanceof Button remediateButton
+                        && !remediateButton.isDisabled());
+        Node remediateButton = stage.getScene().lookup("#run-card-mend");
+        List<String> beside = Fx.get(() -> remediateButton.getParent().getChildrenUnmodifiable().stream()
+                .filter(Label.class::isInstance)
+                .map(label -> ((Label) label).getText())
+                .toList());
+        assertTrue(
+                beside.contains(ProblemText.of(Objects.requireNonNull(CLOCK.problem()), texts)
+                        .title()),
+                beside::toString);
+        assertFalse(remediateButton.getStyleClass().contains(Styles.ACCENT), "what is most likely stays");
+        assertTrue(stage.getScene().lookup("#run-card-retry").getStyleClass().contains(Styles.ACCENT));
+        assertEquals(
+                1,
+                Fx.get(() -> stage.getScene().lookup("#run-cause-evidence").lookupAll(".run-fact"))
+                        .size());
+        assertEquals(
+                Set.of(),
+                Fx.get(() -> stage.getScene().lookup("#run-cause-evidence").lookupAll(".h-mono")),
+                "its lines are not those of the first");
+        Fx.run(stage::close);
+    }
+
+    private Stage open(ScriptedRun uiScenario, Theme theme) {
+        RunViewModel model = new RunViewModel(
+                uiScenario.workbench(), uiScenario.draft, texts, uiScenario::now, new FrameBatchRelay());
+        uiScenario.draft.preparedProperty().set(Optional.of(uiScenario.prepared));
+        return Fx.get(() -> {
+            RunPage page = new RunPage(
+                    model,
+                    new LockTakeover(model, uiScenario.workbench(), Runnable::run, Runnable::run),
+                    uiScenario.newHostKeys(),
+                    new FailureDiagnosisViewModel(
+                            model, uiScenario.draft, uiScenario.workbench(), Runnable::run, Runnable::run),
+                    new RunReportViewModel(model, new FakeDesktopIntegration(), Runnable::run, Runnable::run));
+            Stage opened = Screenshots.show(theme, (Parent) page.view(), 1035, 690);
+            model.onEnter();
+            page.setMotion(false);
+            return opened;
+        });
+    }
+}

@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.graph.GraphModel;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
+import dev.hearth.ui.testing.Screenshots;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import javafx.scene.control.ListCell;
+import javafx.scene.control.ListView;
+import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class LogPaneIT {
+    private final ScriptedRun scenario = new ScriptedRun(3);
+
+    private Stage open() {
+        RunViewModel model = new RunViewModel(
+                scenario.workbench(),
+                scenario.draft,
+                Texts.forLocale(Locale.ENGLISH),
+                scenario::now,
+                new FrameBatchRelay());
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        return Fx.get(() -> {
+            LogPane pane = new LogPane(model);
+            pane.show(GraphModel.of(scenario.plan()));
+            Stage shown = Screenshots.show(Theme.LIGHT, pane, 400, 240);
+            model.onEnter();
+            return shown;
+        });
+    }
+
+    /** The pane is narrow and step names are long. */
+    @Test
+    void showsStatusBeforeStepName() {
+        Stage stage = open();
+        scenario.start()
+                .failStep(
+                        "node1/connect",
+                        Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "192.168.5.11", "port", "22")));
+        Fx.await(
+                "it is said",
+                () -> stage.getScene().getRoot().lookupAll("#run-log .list-cell").stream()
+                        .anyMatch(cell -> String.valueOf(((ListCell<?>) cell).getText())
+                                .endsWith(" Failed node1/connect: 192.168.5.11 does not answer")));
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void filterChangeResumesScrollingToEnd() {
+        Stage stage = open();
+        scenario.runUntilJoins().startJoin("node2/join-server", 1).logOutput("node2/join-server", "a line");
+        ListView<?> log = (ListView<?>) stage.getScene().lookup("#run-log");
+        Fx.await(
+                "it joins",
+                () -> !log.getItems().isEmpty()
+                        && log.getItems().getLast() instanceof LogRow row
+                        && row.step().equals("node2/join-server")
+                        && row.isCollapsible());
+        Fx.run(() -> {
+            log.requestFocus();
+            log.getSelectionModel().clearAndSelect(log.getItems().size() - 1);
+        });
+        new KeyboardDriver(stage).press(KeyCode.ENTER);
+        Fx.await("it is unfolded", () -> ((LogRow) log.getItems().getLast()).isNested());
+        Fx.run(() -> List.of("join", "").forEach(((TextField) stage.getScene().lookup("#run-log-search"))::setText));
+        scenario.logOutput("node2/join-server", "one line more").startJoin("node3/join-server", 1);
+        Fx.await(
+                "the newest is in sight",
+                () -> log.lookupAll(".list-cell").stream()
+                        .map(ListCell.class::cast)
+                        .anyMatch(cell -> cell.isVisible()
+                                && cell.getItem() instanceof LogRow row
+                                && row.step().equals("node3/join-server")));
+        Fx.run(stage::close);
+    }
+}

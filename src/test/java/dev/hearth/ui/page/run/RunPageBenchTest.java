@@ -1,0 +1,218 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.sun.management.OperatingSystemMXBean;
+import dev.hearth.engine.state.StepStatus;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.Workbench.LogLevel;
+import dev.hearth.ui.Workbench.LogLine;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.graph.GraphModel;
+import dev.hearth.ui.graph.GraphView;
+import dev.hearth.ui.graph.LaneLayout;
+import dev.hearth.ui.graph.PlanLabels;
+import dev.hearth.ui.graph.SamplePlans;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import javafx.animation.AnimationTimer;
+import javafx.scene.Parent;
+import javafx.scene.layout.StackPane;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Benchmarks of the Run page. Results are printed, not asserted. */
+@Tag("bench")
+@ExtendWith(HeadlessToolkit.class)
+class RunPageBenchTest {
+    private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
+    private static final int LINES = 100_000;
+    private static final int PER_SECOND = 20_000;
+
+    @Test
+    void measuresLogThroughput() {
+        ScriptedRun scenario = new ScriptedRun(3);
+        RunViewModel model = new RunViewModel(
+                scenario.workbench(),
+                scenario.draft,
+                Texts.forLocale(Locale.ENGLISH),
+                scenario::now,
+                new FrameBatchRelay());
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        List<Long> frames = new ArrayList<>();
+        AnimationTimer frameRecorder = new AnimationTimer() {
+            @Override
+            public void handle(long now) {
+                frames.add(now);
+            }
+        };
+        Stage stage = Fx.get(() -> {
+            RunPage page = new RunPage(
+                    model,
+                    new LockTakeover(model, scenario.workbench(), Runnable::run, Runnable::run),
+                    scenario.newHostKeys(),
+                    new FailureDiagnosisViewModel(
+                            model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run),
+                    new RunReportViewModel(model, desktop, Runnable::run, Runnable::run));
+            Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
+            model.onEnter();
+            frameRecorder.start();
+            return shown;
+        });
+        scenario.start();
+        // As in the application, the page is rendered before any output arrives.
+        Fx.await("the page is there", () -> model.log().all().size() == 1 && frames.size() > 60);
+        long start = System.nanoTime();
+        for (int i = 0; i < LINES; i++) {
+            scenario.logOutput(
+                    "node1/start-server", "k3s[2114]: time=\"2026-11-22T12:00:00Z\" level=info msg=\"line " + i + "\"");
+            long due = start + TimeUnit.SECONDS.toNanos(1) * i / PER_SECOND;
+            if (i % 100 == 0 && due > System.nanoTime()) {
+                LockSupport.parkNanos(due - System.nanoTime());
+            }
+        }
+        Fx.await("all lines are shown", () -> model.log().all().size() > LINES);
+        long elapsedNanos = System.nanoTime() - start;
+        List<Long> gaps = Fx.get(() -> {
+            List<Long> between = new ArrayList<>();
+            for (int i = 1; i < frames.size(); i++) {
+                if (frames.get(i) > start) {
+                    between.add(frames.get(i) - frames.get(i - 1));
+                }
+            }
+            between.sort(null);
+            return between;
+        });
+        System.out.printf(
+                Locale.ROOT,
+                "log: %d lines in %.1f s, %.1f frames a second, gap p95 %d ms, longest %d ms, heap %d MB%n",
+                LINES,
+                elapsedNanos / 1e9,
+                gaps.size() / (elapsedNanos / 1e9),
+                gaps.get(gaps.size() * 95 / 100) / 1_000_000,
+                gaps.getLast() / 1_000_000,
+                (Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory()) >> 20);
+        assertEquals(LINES + 1, Fx.get(() -> model.log().all().size()));
+        // A running timer would keep the window from idling in the next benchmark.
+        Fx.run(frameRecorder::stop);
+        Fx.run(stage::close);
+    }
+
+    /** A step runs without output, so only the clock and the spinner use CPU. */
+    @Test
+    void measuresIdleCpuUsage() throws Exception {
+        ScriptedRun scenario = new ScriptedRun(3);
+        RunViewModel model = new RunViewModel(
+                scenario.workbench(),
+                scenario.draft,
+                Texts.forLocale(Locale.ENGLISH),
+                scenario::now,
+                new FrameBatchRelay());
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        Stage stage = Fx.get(() -> {
+            RunPage page = new RunPage(
+                    model,
+                    new LockTakeover(model, scenario.workbench(), Runnable::run, Runnable::run),
+                    scenario.newHostKeys(),
+                    new FailureDiagnosisViewModel(
+                            model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run),
+                    new RunReportViewModel(model, desktop, Runnable::run, Runnable::run));
+            Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
+            model.onEnter();
+            page.setMotion(true);
+            return shown;
+        });
+        scenario.runUntilJoins().startJoin("node2/join-server", 0);
+        Fx.await("something moves", () -> ((GraphView) stage.getScene().lookup(".graph")).isAnimating());
+        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        for (int round = 0; round < 8; round++) {
+            long start = System.nanoTime();
+            long before = system.getProcessCpuTime();
+            Thread.sleep(5000);
+            System.out.printf(
+                    Locale.ROOT,
+                    "idle animation: %.1f %% of one core%n",
+                    100.0 * (system.getProcessCpuTime() - before) / (System.nanoTime() - start));
+        }
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void measuresLogFiltering() {
+        LogModel log = new LogModel();
+        List<LogLine> lines = new ArrayList<>();
+        for (int i = 0; i < LINES; i++) {
+            lines.add(new LogLine(
+                    ScriptedRun.START,
+                    "node" + i % 3 + "/x",
+                    "",
+                    LogLevel.OUTPUT,
+                    "a line of the log with the number " + i));
+        }
+        log.add(lines);
+        for (int round = 0; round < 5; round++) {
+            long start = System.nanoTime();
+            log.setFilter(new LogFilter("node1", "", LogLevel.OUTPUT, "", "number 9"), false);
+            System.out.printf(
+                    Locale.ROOT,
+                    "filter: %d of %d lines in %.1f ms%n",
+                    log.visible().size(),
+                    LINES,
+                    (System.nanoTime() - start) / 1e6);
+        }
+    }
+
+    @Test
+    void measuresGraphUpdates() {
+        var plan = SamplePlans.servers(5);
+        GraphModel model = GraphModel.of(plan);
+        PlanLabels labels = new PlanLabels(Texts.forLocale(Locale.ENGLISH));
+        GraphView view = Fx.get(() -> new GraphView(model, plan, labels, new LaneLayout()));
+        Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, new StackPane(view), 1035, 420));
+        for (int round = 0; round < 5; round++) {
+            System.out.printf(
+                    Locale.ROOT,
+                    "layout: %d boxes, %d links, unfolded and folded again in %.2f ms%n",
+                    model.groups().size(),
+                    model.links().size(),
+                    Fx.get(() -> {
+                        long start = System.nanoTime();
+                        for (int i = 0; i < 20; i++) {
+                            view.toggleExpanded(0);
+                        }
+                        return (System.nanoTime() - start) / 10 / 1e6;
+                    }));
+        }
+        StepStatus[] statuses = {StepStatus.PROBING, StepStatus.ACTING, StepStatus.VERIFYING, StepStatus.DONE};
+        for (int round = 0; round < 5; round++) {
+            long elapsedNanos = Fx.get(() -> {
+                long start = System.nanoTime();
+                for (StepStatus status : statuses) {
+                    for (int step = 0; step < plan.size(); step++) {
+                        view.updateStep(step, status, "");
+                    }
+                }
+                view.applyCss();
+                view.layout();
+                return System.nanoTime() - start;
+            });
+            System.out.printf(
+                    Locale.ROOT,
+                    "graph: %.3f ms an event, styles and layout included%n",
+                    elapsedNanos / 1e6 / statuses.length / plan.size());
+        }
+        Fx.run(stage::close);
+    }
+}

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.Workbench.LogLine;
+import dev.hearth.ui.steps.StepDetail.Fact;
+import dev.hearth.ui.testing.DirectRelay;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunReportViewModelTest {
+    private final Texts texts = Texts.forLocale(Locale.ENGLISH);
+    private final ScriptedRun scenario = new ScriptedRun(3);
+    private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
+    private final RunViewModel model =
+            new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
+    private final RunReportViewModel reports = new RunReportViewModel(model, desktop, Runnable::run, Runnable::run);
+
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void runUntilFailure() {
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        model.onEnter();
+        scenario.runUntilJoins().failStep("node2/join-server").end(RunEvent.Outcome.FAILED);
+    }
+
+    @Test
+    void savesExactlyThePreviewedText() throws IOException {
+        desktop.chosenPath = Optional.of(folder);
+        reports.openPreview(step -> List.of());
+        String previewed = reports.previewProperty().getValue().orElseThrow().text();
+        scenario.logOutput("node1/connect", "something new since");
+        reports.save();
+        Path file = folder.resolve("hearth-homelab-report.txt");
+        assertEquals(previewed, Files.readString(file));
+        assertEquals(
+                texts.get("run.report.saved", Map.of("path", file.toString())),
+                model.noticeProperty().get());
+        assertTrue(reports.previewProperty().getValue().isEmpty());
+    }
+
+    @Test
+    void reportIsUntranslatedInAnyUiLanguage() {
+        RunViewModel german = new RunViewModel(
+                scenario.workbench(), scenario.draft, Texts.forLocale(Locale.GERMAN), scenario::now, new DirectRelay());
+        german.onEnter();
+        scenario.start()
+                .logOutput("node1/config", "restart k3s on node1")
+                .satisfyStep("cluster/vip", "192.168.5.200 pong from node1");
+        assertEquals(
+                List.of("startet k3s auf node1 neu", "Vorhanden cluster/vip: 192.168.5.200 pong von node1"),
+                german.log().all().stream().skip(1).map(LogLine::text).toList());
+        german.select(scenario.ordinal("cluster/vip"));
+        assertTrue(german.detailProperty()
+                .getValue()
+                .orElseThrow()
+                .facts()
+                .contains(new Fact("evidence", "192.168.5.200 pong von node1", true)));
+        String report = german.report(step -> List.of()).orElseThrow().text();
+        assertTrue(
+                report.contains("evidence: 192.168.5.200 pong from node1")
+                        && report.contains(": 192.168.5.200 pong from node1\n")
+                        && report.contains("restart k3s on node1"),
+                report);
+        assertFalse(report.contains("pong von") || report.contains("startet"), report);
+    }
+
+    @Test
+    void keepsPreviewOpenWhenNoFileIsChosen() {
+        reports.openPreview(step -> List.of());
+        reports.save();
+        assertTrue(reports.previewProperty().getValue().isPresent());
+        reports.cancel();
+        assertTrue(reports.previewProperty().getValue().isEmpty());
+        assertEquals("", model.noticeProperty().get());
+    }
+
+    @Test
+    void reportsWriteFailure() throws IOException {
+        desktop.chosenPath = Optional.of(Files.writeString(folder.resolve("file"), ""));
+        reports.openPreview(step -> List.of());
+        reports.save();
+        assertTrue(
+                model.noticeProperty().get().startsWith("The report was not saved"),
+                model.noticeProperty().get());
+    }
+}

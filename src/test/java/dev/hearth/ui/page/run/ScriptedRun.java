@@ -1,0 +1,355 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import dev.hearth.adapter.storage.InMemorySecretStore;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.cluster.NodeRole;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.cluster.StepOrder;
+import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.network.AddressPlan;
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.network.Cidr;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.network.Lan;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.problem.Severity;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunState;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.FailureDiagnostics;
+import dev.hearth.ui.Workbench;
+import dev.hearth.ui.Workbench.LogLine;
+import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.graph.SamplePlans;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+import dev.hearth.ui.testing.FakeRemoteHosts;
+import dev.hearth.ui.wizard.PageContext;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A run that a test scripts event by event on a manual clock, with a workbench that starts nothing else. */
+public final class ScriptedRun {
+    public static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
+
+    public final PreparedPlan prepared;
+    public final DraftModel draft;
+    final List<RunEvent.CancelMode> cancels = new ArrayList<>();
+    final List<RunEvent.Mode> startedModes = new ArrayList<>();
+    /** If present, every lock takeover fails with this problem. */
+    volatile Optional<Problem> takeoverFailure = Optional.empty();
+    /** If present, every start of a run fails with this problem. */
+    Optional<Problem> startFailure = Optional.empty();
+
+    final List<Thread> takeoverThreads = new CopyOnWriteArrayList<>();
+    /** The diagnosis of failures. */
+    FailureDiagnostics diagnosis = (spec, failures) -> failure -> List.of();
+
+    final InMemorySecretStore secrets = new InMemorySecretStore();
+    final FakeRemoteHosts hosts = new FakeRemoteHosts();
+    private Consumer<JournalEntry> listener = entry -> {};
+    private Consumer<LogLine> log = line -> {};
+    private final List<JournalEntry> entries = new ArrayList<>();
+    private Instant now = START;
+    private long seq;
+
+    public ScriptedRun(int servers) {
+        prepared = new PreparedPlan(
+                spec(servers),
+                new Releases(
+                        new Releases.K3s(
+                                "v1.36.3+k3s1",
+                                new dev.hearth.domain.release.ReleaseFile(
+                                        "installer", "https://get.k3s.io", null, null),
+                                Map.of(),
+                                Map.of()),
+                        new Releases.KubeVip("v1.0.0", "ghcr.io/kube-vip/kube-vip:v1.0.0"),
+                        Map.of()),
+                SamplePlans.servers(servers));
+        draft = new DraftModel(
+                ignored -> new ValidationResult(
+                        null,
+                        List.of(new Problem(
+                                ProblemCode.FIELD_EMPTY,
+                                Severity.BLOCKING,
+                                FieldPath.of("name"),
+                                Map.of("field", "name"),
+                                "",
+                                RetryHint.AFTER_FIX))),
+                ClusterDraft.empty());
+    }
+
+    private static ClusterSpec spec(int servers) {
+        List<NodeSpec> nodes = IntStream.rangeClosed(1, servers)
+                .mapToObj(i -> new NodeSpec(
+                        "node" + i,
+                        NodeRole.SERVER,
+                        new SshAccess("192.168.5." + (10 + i), 22, "hearth", new SshAccess.Login.Agent(), null, null),
+                        Ipv4.of("192.168.5." + (10 + i)),
+                        null))
+                .toList();
+        AddressPlan addresses = new AddressPlan(
+                new Lan(Cidr.of("192.168.5.0/24"), Ipv4.of("192.168.5.1"), List.of(), null, null, new TreeMap<>()),
+                Ipv4.of("192.168.5.200"),
+                AddressRange.parse("192.168.5.210-192.168.5.219").orElseThrow(),
+                Ipv4.of("192.168.5.210"));
+        return new ClusterSpec(
+                "homelab",
+                addresses,
+                null,
+                nodes,
+                null,
+                DownloadSources.upstream(),
+                StepOrder.KEEP,
+                PreflightDecisions.NONE);
+    }
+
+    /** Returns a workbench whose runs advance only through this script. Any unexpected call fails the test. */
+    Workbench workbench() {
+        return (Workbench) Proxy.newProxyInstance(
+                Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("takeOver")) {
+                        takeoverThreads.add(Thread.currentThread());
+                        if (takeoverFailure.isPresent()) {
+                            throw takeoverFailure.get().asException();
+                        }
+                        return null;
+                    }
+                    if (method.getName().equals("diagnosis")) {
+                        return diagnosis;
+                    }
+                    if (method.getName().equals("prepare")) {
+                        return new PreparedPlan((ClusterSpec) arguments[0], prepared.releases(), prepared.plan());
+                    }
+                    if (method.getName().equals("secrets")) {
+                        return secrets;
+                    }
+                    if (method.getName().equals("hosts")) {
+                        return hosts;
+                    }
+                    if (!method.getName().equals("start")) {
+                        throw new UnsupportedOperationException(method.toString());
+                    }
+                    if (startFailure.isPresent()) {
+                        throw startFailure.get().asException();
+                    }
+                    startedModes.add((RunEvent.Mode) arguments[1]);
+                    @SuppressWarnings("unchecked")
+                    Consumer<JournalEntry> entries = (Consumer<JournalEntry>) arguments[2];
+                    @SuppressWarnings("unchecked")
+                    Consumer<LogLine> lines = (Consumer<LogLine>) arguments[3];
+                    listener = entries;
+                    log = lines;
+                    seq = 0;
+                    return new Workbench.ActiveRun() {
+                        @Override
+                        public void cancel(RunEvent.CancelMode cancel) {
+                            cancels.add(cancel);
+                        }
+
+                        @Override
+                        public RunEvent.Outcome await() {
+                            return RunEvent.Outcome.READY;
+                        }
+                    };
+                });
+    }
+
+    ChangedHostKeyAction newHostKeys() {
+        return new ChangedHostKeyAction(new PageContext(
+                workbench(), draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> now));
+    }
+
+    Plan plan() {
+        return prepared.plan();
+    }
+
+    int ordinal(String id) {
+        return plan().ordinal(StepId.of(id)).orElseThrow();
+    }
+
+    /** Returns all emitted entries. */
+    public List<JournalEntry> entries() {
+        return List.copyOf(entries);
+    }
+
+    /** Returns the state that results from all emitted entries. */
+    public RunState state() {
+        return RunState.replay(plan(), entries);
+    }
+
+    public Instant now() {
+        return now;
+    }
+
+    ScriptedRun advanceSeconds(int seconds) {
+        now = now.plusSeconds(seconds);
+        return this;
+    }
+
+    ScriptedRun emit(RunEvent event) {
+        JournalEntry entry = new JournalEntry(++seq, now, event);
+        entries.add(entry);
+        listener.accept(entry);
+        return this;
+    }
+
+    ScriptedRun logOutput(String step, String text) {
+        log.accept(LogLine.output(now, StepId.of(step), text, plan()));
+        return this;
+    }
+
+    /** Returns the number of events so far. */
+    long eventCount() {
+        return seq;
+    }
+
+    ScriptedRun start() {
+        return emit(new RunEvent.RunStarted(
+                plan().fingerprint(),
+                RunEvent.Mode.APPLY,
+                plan().steps().stream().map(step -> step.info().id()).toList()));
+    }
+
+    ScriptedRun applyStep(String id, String evidence) {
+        StepId step = StepId.of(id);
+        emit(new RunEvent.StepProbing(step))
+                .emit(new RunEvent.StepActing(
+                        step, 1, "absent", List.of(new PlannedChange(PlannedChange.Verb.CREATE, id, "cluster"))));
+        return advanceSeconds(2)
+                .logOutput(id, "$ sudo install -m 0755 /var/tmp/hearth/" + id.replace('/', '-') + " /usr/local/bin")
+                .advanceSeconds(1)
+                .emit(new RunEvent.StepDone(step, evidence, Duration.ofSeconds(3)));
+    }
+
+    ScriptedRun satisfyStep(String id, String evidence) {
+        return emit(new RunEvent.StepProbing(StepId.of(id))).emit(new RunEvent.StepSatisfied(StepId.of(id), evidence));
+    }
+
+    /** Completes every step that precedes the second server's join. */
+    public ScriptedRun runUntilJoins() {
+        start();
+        for (int i = 0; i < plan().size(); i++) {
+            String id = plan().info(i).id().value();
+            if (id.startsWith("desktop/download")) {
+                satisfyStep(id, "sha256 3f1c09aa41be");
+            } else if (id.equals("node1/ready")) {
+                applyStep(id, "Ready=True EtcdIsVoter=True");
+            } else if (id.equals("cluster/vip")) {
+                applyStep(id, "192.168.5.200 pong from node1");
+            } else if (id.equals("desktop/kubeconfig")) {
+                applyStep(id, "context homelab -> https://192.168.5.200:6443");
+            } else if (!id.contains("join") && !id.equals("cluster/verify")) {
+                applyStep(id, "as planned");
+            }
+        }
+        return this;
+    }
+
+    ScriptedRun startJoin(String id, int polls) {
+        StepId step = StepId.of(id);
+        emit(new RunEvent.StepProbing(step))
+                .emit(new RunEvent.StepActing(
+                        step,
+                        1,
+                        "Node absent",
+                        List.of(
+                                new PlannedChange(PlannedChange.Verb.JOIN, id, id.substring(0, id.indexOf('/'))),
+                                new PlannedChange(
+                                        PlannedChange.Verb.START, "k3s.service", id.substring(0, id.indexOf('/'))))));
+        advanceSeconds(4).logOutput(id, "k3s[2114]: Joining etcd cluster already initialized, found 1 members");
+        for (int i = 1; i <= polls; i++) {
+            advanceSeconds(2)
+                    .emit(new RunEvent.StepVerifying(
+                            step,
+                            i,
+                            "Node " + id.substring(0, id.indexOf('/')),
+                            "Ready=True EtcdIsVoter=False",
+                            Duration.ofSeconds(2L * i)));
+        }
+        return this;
+    }
+
+    /** Emits another poll with the given stall cause. Null means that the step is no longer stalled. */
+    ScriptedRun pollStep(String id, int poll, @Nullable Problem suspect) {
+        return advanceSeconds(1)
+                .emit(new RunEvent.StepVerifying(
+                        StepId.of(id),
+                        poll,
+                        "Node " + id.substring(0, id.indexOf('/')),
+                        "0/1 ready",
+                        Duration.ofSeconds(poll),
+                        suspect));
+    }
+
+    ScriptedRun failStep(String id) {
+        return emit(new RunEvent.StepFailed(
+                StepId.of(id),
+                new Problem(
+                        ProblemCode.STEP_TIMEOUT,
+                        Severity.BLOCKING,
+                        null,
+                        Map.of(
+                                "step",
+                                id,
+                                "polled",
+                                "Node " + id.substring(0, id.indexOf('/')),
+                                "answer",
+                                "Ready=False EtcdIsVoter=False",
+                                "limit",
+                                "5:00"),
+                        "x509: certificate is valid for 10.43.0.1, 127.0.0.1, not 192.168.5.200",
+                        RetryHint.AFTER_FIX)));
+    }
+
+    ScriptedRun failStep(String id, Problem problem) {
+        return emit(new RunEvent.StepProbing(StepId.of(id))).emit(new RunEvent.StepFailed(StepId.of(id), problem));
+    }
+
+    ScriptedRun skipStep(String id, String cause) {
+        return emit(new RunEvent.StepSkipped(StepId.of(id), StepId.of(cause)));
+    }
+
+    ScriptedRun end(RunEvent.Outcome outcome) {
+        return emit(new RunEvent.RunEnded(outcome, Duration.between(START, now)));
+    }
+
+    /** Completes the whole run successfully. */
+    public ScriptedRun runToSuccess() {
+        runUntilJoins();
+        for (int i = 0; i < plan().size(); i++) {
+            String id = plan().info(i).id().value();
+            if (id.contains("join")) {
+                startJoin(id, 8)
+                        .emit(new RunEvent.StepDone(
+                                StepId.of(id), "Ready=True EtcdIsVoter=True", Duration.ofSeconds(20)));
+            }
+        }
+        return satisfyStep("cluster/verify", "3 Ready, 3 voters, VIP 192.168.5.200 on node1")
+                .end(RunEvent.Outcome.READY);
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.testing.DirectRelay;
+import dev.hearth.ui.testing.FakeDesktopIntegration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SleepInhibitorTest {
+    private final ScriptedRun scenario = new ScriptedRun(3);
+    private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
+    private final RunViewModel model = new RunViewModel(
+            scenario.workbench(), scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new DirectRelay());
+
+    @Test
+    void inhibitsSleepDuringRunAndNotifiesAtEnd() {
+        SleepInhibitor.attachTo(model, desktop, Runnable::run);
+        scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
+        model.onEnter();
+        scenario.runUntilJoins();
+        assertEquals(List.of("awake: The cluster homelab is being changed"), desktop.events);
+        model.stop(RunEvent.CancelMode.FINISH_STEPS);
+        assertEquals(1, desktop.events.size(), "steps at work finish: the run goes on");
+        scenario.end(RunEvent.Outcome.CANCELLED);
+        assertEquals(List.of("may sleep", "homelab: Stopped as you asked"), desktop.events.subList(1, 3));
+        model.retry();
+        assertEquals(4, desktop.events.size(), "and awake again");
+    }
+}

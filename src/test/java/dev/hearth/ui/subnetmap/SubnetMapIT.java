@@ -1,0 +1,264 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.subnetmap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.network.AddressMap;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.UiSamples;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import javafx.geometry.Point2D;
+import javafx.scene.Node;
+import javafx.scene.control.Button;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseButton;
+import javafx.scene.robot.Robot;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Tests the map on its page with real mouse and keyboard input. */
+@ExtendWith(HeadlessToolkit.class)
+class SubnetMapIT {
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private SessionFixture window;
+    private Stage stage;
+
+    @AfterEach
+    void close() {
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void movesAndResizesRangeByMouseWithUndo() {
+        open(UiSamples.draft());
+        dragMouse("192.168.1.200", "192.168.1.60", "192.168.1.50");
+        assertEquals("192.168.1.50", network().vip());
+        dragMouse("192.168.1.210", "192.168.1.215", "192.168.1.230");
+        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "held in the middle it moves as a whole");
+        assertEquals("192.168.1.221", network().traefik());
+        dragMouse("192.168.1.240", "192.168.1.245", "192.168.1.250");
+        assertEquals("192.168.1.221-192.168.1.250", network().pool(), "held at its end it grows");
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
+        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "one drag is one step");
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
+        assertEquals(UiSamples.draft().network(), network());
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.Z);
+        assertEquals("192.168.1.50", network().vip());
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Y);
+        assertEquals("192.168.1.221-192.168.1.240", network().pool());
+        Fx.run(() -> {
+            TextField gateway = (TextField) stage.getScene().lookup("#network-gateway");
+            gateway.requestFocus();
+            gateway.appendText("7");
+        });
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
+        assertEquals("192.168.1.1", network().gateway(), "a field takes back what was typed into it");
+        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "and nothing else");
+    }
+
+    @Test
+    void movesCursorRangeAndRangeEndByKeyboard() {
+        open(UiSamples.draft());
+        Fx.run(() -> map().requestFocus());
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.END);
+        assertTrue(cursorText().startsWith("192.168.1.255"), this::cursorText);
+        KeyboardDriver.pressChord(KeyCode.HOME);
+        assertTrue(cursorText().startsWith("192.168.1.240"), this::cursorText);
+        KeyboardDriver.pressChord(KeyCode.PAGE_UP);
+        assertTrue(cursorText().startsWith("192.168.1.0"), this::cursorText);
+        dragMouse("192.168.1.200");
+        KeyboardDriver.pressChord(KeyCode.SHIFT, KeyCode.LEFT);
+        KeyboardDriver.pressChord(KeyCode.SHIFT, KeyCode.UP);
+        assertEquals("192.168.1.183", network().vip());
+        dragMouse("192.168.1.220");
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.RIGHT);
+        assertEquals("192.168.1.201-192.168.1.221", network().pool());
+        KeyboardDriver.pressChord(KeyCode.SHIFT, KeyCode.DOWN);
+        assertEquals("192.168.1.217-192.168.1.237", network().pool());
+        assertEquals("192.168.1.217", network().traefik());
+        dragMouse("192.168.1.217");
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.SHIFT, KeyCode.LEFT);
+        assertEquals(
+                List.of("192.168.1.216-192.168.1.237", "192.168.1.217"),
+                List.of(network().pool(), network().traefik()),
+                "Traefik on it holds nobody's end");
+    }
+
+    @Test
+    void endsKeyboardDragOnShiftReleaseOrFocusLoss() {
+        open(UiSamples.draft());
+        dragMouse("192.168.1.201");
+        KeyboardDriver.pressChord(KeyCode.SHIFT, KeyCode.LEFT, KeyCode.LEFT);
+        assertEquals(
+                List.of("192.168.1.200", "192.168.1.199"),
+                List.of(network().vip(), network().traefik()));
+        dragMouse("192.168.1.199");
+        Fx.run(() -> {
+            Robot robot = new Robot();
+            robot.keyPress(KeyCode.SHIFT);
+            robot.keyPress(KeyCode.RIGHT);
+            stage.getScene().lookup("#network-gateway").requestFocus();
+            map().requestFocus();
+            robot.keyPress(KeyCode.LEFT);
+            robot.keyRelease(KeyCode.SHIFT);
+        });
+        assertEquals(
+                List.of("192.168.1.199", "192.168.1.200"),
+                List.of(network().vip(), network().traefik()),
+                "what is under the cursor is taken anew");
+    }
+
+    @Test
+    void describesHoveredAddress() {
+        open(UiSamples.draft());
+        Fx.run(() -> new Robot().mouseMove(screenPosition("192.168.1.12")));
+        assertTrue(cursorText().contains("192.168.1.12") && cursorText().contains("node2"), this::cursorText);
+        Fx.run(() -> new Robot().mouseMove(stage.getX() + 5, stage.getY() + 5));
+        assertFalse(cursorText().contains("192.168.1.12"), this::cursorText);
+    }
+
+    @Test
+    void zoomsLargeSubnetAroundCursorAndKeepsItVisible() {
+        open(UiSamples.largeSubnet());
+        dragMouse("10.20.255.200");
+        for (int i = 0; i < 4; i++) {
+            KeyboardDriver.pressChord(KeyCode.ADD);
+        }
+        assertEquals(256, visibleCellCount());
+        assertEquals(
+                new SubnetMap.ZoomState(false, true),
+                Fx.get(() -> map().zoomProperty().get()));
+        KeyboardDriver.pressChord(KeyCode.SHIFT, KeyCode.LEFT);
+        assertEquals("10.20.255.199", network().vip());
+        KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.HOME);
+        assertTrue(cursorText().startsWith("10.20.0.0"), this::cursorText);
+        Fx.run(() -> {
+            Node overviewBar = stage.getScene().lookup("#map-strip");
+            Point2D end =
+                    overviewBar.localToScreen(6, overviewBar.getLayoutBounds().getHeight() - 2);
+            Robot robot = new Robot();
+            robot.mouseMove(end);
+            robot.mousePress(MouseButton.PRIMARY);
+            robot.mouseRelease(MouseButton.PRIMARY);
+        });
+        Fx.run(() -> new Robot().mouseMove(screenPosition("10.20.255.255")));
+        assertTrue(cursorText().startsWith("10.20.255.255"), this::cursorText);
+        Fx.run(() -> ((Button) stage.getScene().lookup("#map-whole")).fire());
+        assertEquals(65_536, visibleCellCount());
+        Fx.run(() -> new Robot().mouseMove(screenPosition("10.20.255.199")));
+        assertTrue(cursorText().endsWith("the shared address"), this::cursorText);
+    }
+
+    @Test
+    void tableViewMatchesMap() {
+        open(UiSamples.conflictingDraft());
+        Fx.run(() -> ((ToggleButton) stage.getScene().lookup("#map-as-table")).fire());
+        Screenshots.settle(stage);
+        Fx.run(() -> stage.getScene().lookup("#map-table").requestFocus());
+        KeyboardDriver.pressChord(KeyCode.DOWN);
+        Fx.run(() -> {
+            TableView<?> table = (TableView<?>) stage.getScene().lookup("#map-table");
+            assertTrue(table.isVisible() && !map().isVisible());
+            List<List<String>> rows = new ArrayList<>();
+            for (int row = 0; row < table.getItems().size(); row++) {
+                int rowIndex = row;
+                rows.add(table.getColumns().stream()
+                        .map(column -> (String) column.getCellData(rowIndex))
+                        .toList());
+            }
+            assertEquals(
+                    List.of("192.168.1.12", "Conflict: node2, Shared address", ""),
+                    rows.stream()
+                            .filter(row -> row.getFirst().equals("192.168.1.12"))
+                            .findFirst()
+                            .orElseThrow());
+            assertEquals(
+                    256,
+                    table.getItems().stream()
+                            .mapToInt(run -> ((AddressMap.Segment) run).length())
+                            .sum());
+        });
+        Fx.run(() -> ((ToggleButton) stage.getScene().lookup("#map-as-map")).fire());
+        assertTrue(Fx.get(() -> map().isVisible()));
+    }
+
+    @Test
+    void doesNotShowRespondingAddressAsFree() {
+        workbench.networkScanner = (targets, nodes, request) -> UiSamples.occupancy();
+        open(UiSamples.draft());
+        Fx.run(() -> ((Button) stage.getScene().lookup("#look")).fire());
+        Fx.run(() -> new Robot().mouseMove(screenPosition("192.168.1.40")));
+        assertTrue(cursorText().startsWith("192.168.1.40: Another device"), this::cursorText);
+        Fx.run(() -> {
+            ((ToggleButton) stage.getScene().lookup("#map-as-table")).fire();
+            TableView<?> table = (TableView<?>) stage.getScene().lookup("#map-table");
+            assertEquals(
+                    List.of("192.168.1.14–.39 Free", "192.168.1.40 Another device", "192.168.1.41–.99 Free"),
+                    IntStream.range(0, table.getItems().size())
+                            .mapToObj(row -> table.getColumns().get(0).getCellData(row) + " "
+                                    + table.getColumns().get(1).getCellData(row))
+                            .toList()
+                            .subList(6, 9));
+        });
+    }
+
+    private void open(ClusterDraft draft) {
+        window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Fx.run(() -> window.session.openNew(draft));
+        Screenshots.settle(stage);
+    }
+
+    private ClusterDraft.Network network() {
+        return Fx.get(() -> window.session.draft().get().network());
+    }
+
+    private SubnetMap map() {
+        return (SubnetMap) stage.getScene().lookup("#subnet-map");
+    }
+
+    private String cursorText() {
+        return Fx.get(() -> ((Labeled) stage.getScene().lookup("#map-cursor")).getText());
+    }
+
+    private int visibleCellCount() {
+        return Fx.get(() -> map().visibleCellCount());
+    }
+
+    /** Presses the mouse button on the first address, moves over the others, and releases it. */
+    private void dragMouse(String... path) {
+        Fx.run(() -> {
+            Robot robot = new Robot();
+            robot.mouseMove(screenPosition(path[0]));
+            robot.mousePress(MouseButton.PRIMARY);
+            for (String address : path) {
+                robot.mouseMove(screenPosition(address));
+            }
+            robot.mouseRelease(MouseButton.PRIMARY);
+        });
+    }
+
+    private Point2D screenPosition(String address) {
+        return map().localToScreen(map().centreOf(Ipv4.of(address)).orElseThrow());
+    }
+}

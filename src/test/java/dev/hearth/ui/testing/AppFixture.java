@@ -1,0 +1,305 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.testing;
+
+import com.sun.javafx.scene.NodeHelper;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.i18n.Texts;
+import dev.hearth.port.PreferencesStore;
+import dev.hearth.support.memory.InMemoryPreferencesStore;
+import dev.hearth.ui.Workbench;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.fx.UiThread;
+import dev.hearth.ui.page.run.BatchRelay;
+import dev.hearth.ui.page.run.FrameBatchRelay;
+import dev.hearth.ui.window.MainWindow;
+import dev.hearth.ui.window.UiEnvironment;
+import dev.hearth.ui.window.WizardSession;
+import dev.hearth.ui.window.WorkbenchFactory;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import javafx.scene.Node;
+import javafx.scene.Scene;
+import javafx.scene.control.Labeled;
+import javafx.scene.layout.Pane;
+import javafx.stage.Stage;
+
+/** The complete main window in a deterministic environment, so that screenshots are reproducible. */
+public final class AppFixture implements AutoCloseable {
+    /** The minimum window size, in pixels. */
+    public static final int SMALL_WIDTH = 1024;
+
+    public static final int SMALL_HEIGHT = 700;
+
+    /** A blinking caret would appear in every other screenshot. */
+    private static final String NO_CARET_CSS = "data:text/css,.text-input{-fx-display-caret:false}";
+
+    /** The text keys of busy indicators. */
+    private static final List<String> BUSY_TEXT_KEYS = List.of(
+            "cluster.looking",
+            "connection.testing",
+            "done.merge.looking",
+            "done.merge.running",
+            "done.password.looking",
+            "git.test.running",
+            "growth.looking",
+            "preflight.running",
+            "recovery.there.looking",
+            "review.downloads.asking",
+            "run.cause.looking",
+            "snapshot.looking");
+
+    public final DeterministicClock clock = new DeterministicClock();
+    public final KeyboardDriver keyboard;
+    public final PreferencesStore preferences;
+    public final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
+    private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
+    private final MainWindow window;
+    private final Texts texts;
+    private final Stage stage;
+    private final Set<String> clippedTexts = new TreeSet<>();
+    private DeterministicWorkbench practice;
+    private boolean closed;
+
+    /** Delivers each event in its own FX task, so that the display does not depend on batching. */
+    private static final class UnbatchedRelay implements BatchRelay {
+        @Override
+        public <T> Consumer<T> connect(Consumer<List<T>> sink) {
+            return item -> UiThread.runLater(() -> sink.accept(List.of(item)));
+        }
+    }
+
+    /** Runs tasks with a short delay immediately. Later tasks never run, because time stands still. */
+    private static Runnable runIfImminent(Duration delay, Runnable task) {
+        if (delay.compareTo(Duration.ofSeconds(1)) <= 0) {
+            task.run();
+        }
+        return () -> {};
+    }
+
+    private Runnable schedule(Duration delay, Runnable task) {
+        Future<?> future = background.submit(() -> {
+            Thread.sleep(delay);
+            task.run();
+            return true;
+        });
+        return () -> future.cancel(true);
+    }
+
+    /**
+     * Opens the window.
+     *
+     * @param realWorkbench the workbench used outside Practice mode
+     */
+    public AppFixture(Workbench realWorkbench) {
+        this(realWorkbench, new InMemoryPreferencesStore());
+    }
+
+    public AppFixture(Workbench realWorkbench, PreferencesStore preferences) {
+        this(realWorkbench, preferences, Texts.forLocale(Locale.ENGLISH));
+    }
+
+    public AppFixture(Workbench realWorkbench, PreferencesStore preferences, Texts texts) {
+        this(realWorkbench, preferences, texts, false);
+    }
+
+    /** Opens the window with a real clock, and with events delivered once per frame. */
+    public static AppFixture withRealTime(Workbench realWorkbench, Texts texts) {
+        return new AppFixture(realWorkbench, new InMemoryPreferencesStore(), texts, true);
+    }
+
+    private AppFixture(Workbench realWorkbench, PreferencesStore preferences, Texts texts, boolean realTime) {
+        this.preferences = preferences;
+        this.texts = texts;
+        WorkbenchFactory workbenches = new WorkbenchFactory() {
+            @Override
+            public Workbench real() {
+                return realWorkbench;
+            }
+
+            @Override
+            public PreferencesStore preferences() {
+                return preferences;
+            }
+
+            @Override
+            public Workbench practice() {
+                practice = new DeterministicWorkbench(clock);
+                return practice;
+            }
+        };
+        UiEnvironment environment = new UiEnvironment(
+                texts,
+                this::runOnFxThread,
+                background,
+                realTime ? this::schedule : AppFixture::runIfImminent,
+                realTime ? InstantSource.system() : clock::now,
+                realTime ? new FrameBatchRelay() : new UnbatchedRelay(),
+                desktop);
+        window = Fx.get(
+                () -> new MainWindow(workbenches, environment, Theme.LIGHT, Screenshots.WIDTH, Screenshots.HEIGHT));
+        stage = Fx.get(() -> {
+            Stage newStage = new Stage();
+            window.scene().getStylesheets().add(NO_CARET_CSS);
+            window.scene().getPreferences().setReducedMotion(true);
+            newStage.setScene(window.scene());
+            newStage.show();
+            return newStage;
+        });
+        keyboard = new KeyboardDriver(stage);
+    }
+
+    public MainWindow window() {
+        return window;
+    }
+
+    /** Starts Practice mode and waits until the first page is shown. */
+    public void startPractice() {
+        WizardSession before = window.session();
+        Fx.run(window::startPractice);
+        Fx.await("there is a homelab", () -> window.session() != before);
+        Fx.await(
+                "the first page is there",
+                () -> ((Pane) scene().lookup(".h-page")).getChildren().stream().anyMatch(Node::isVisible));
+    }
+
+    public Stage stage() {
+        return stage;
+    }
+
+    public Scene scene() {
+        return window.scene();
+    }
+
+    public Node find(String id) {
+        return Fx.get(
+                () -> Optional.ofNullable(scene().lookup("#" + id)).orElseThrow(() -> new AssertionError("no " + id)));
+    }
+
+    /**
+     * Takes screenshots in both themes.
+     *
+     * @param busyTextKeys the busy indicators to wait for; each appears after a delay and lingers after its result has
+     *     arrived
+     */
+    public void screenshot(String name, String... busyTextKeys) {
+        Fx.await("signs of waiting in " + name, () -> visibleBusyTextKeys().equals(Set.of(busyTextKeys)));
+        Screenshots.takeInBothThemes(stage, name, window.session().view()::show);
+    }
+
+    /** Takes a screenshot in the light theme, once no busy indicator is visible. */
+    public void screenshotLight(String name) {
+        Fx.await("nobody waits in " + name, () -> visibleBusyTextKeys().isEmpty());
+        Screenshots.write(scene(), name, Theme.LIGHT);
+    }
+
+    private Set<String> visibleBusyTextKeys() {
+        Set<String> visibleTexts = scene().getRoot().lookupAll(".label").stream()
+                .filter(NodeHelper::isTreeVisible)
+                .map(label -> ((Labeled) label).getText())
+                .collect(Collectors.toSet());
+        return BUSY_TEXT_KEYS.stream()
+                .filter(key -> visibleTexts.contains(texts.get(key)))
+                .collect(Collectors.toSet());
+    }
+
+    /** Pins the host keys of the simulated nodes. */
+    public void pinHostKeys(ClusterSpec spec) throws ProblemException, InterruptedException {
+        for (NodeSpec node : spec.nodes()) {
+            practice.hosts().pin(node.access(), practice.hosts().fetchHostKey(node.access()));
+        }
+    }
+
+    /** Pins the host keys and returns the plan for the current Practice draft. */
+    public Workbench.PreparedPlan plan() throws ProblemException, InterruptedException {
+        ClusterSpec spec = Fx.get(() -> window.session().draft().spec()).orElseThrow();
+        pinHostKeys(spec);
+        return practice.prepare(spec);
+    }
+
+    /** Returns whether a failure has been diagnosed. */
+    public boolean wasDiagnosed() {
+        return practice.wasDiagnosed();
+    }
+
+    /** Makes the node watch report that this node is unreachable. */
+    public void reportNodeOffline(String node) {
+        practice.reportNodeOffline(node);
+    }
+
+    /** Takes screenshots of the smallest window at 200 % scale, then restores the normal size. */
+    public void screenshotSmall(String name) {
+        resize(SMALL_WIDTH, SMALL_HEIGHT);
+        recordClipping(name);
+        setRenderScale(2);
+        screenshot(name);
+        setRenderScale(1);
+        resize(Screenshots.WIDTH, Screenshots.HEIGHT);
+    }
+
+    /** Records the texts that are currently truncated or outside the window. */
+    void recordClipping(String context) {
+        Fx.get(() -> ClippingCheck.findClipped(scene().getRoot()))
+                .forEach(finding -> clippedTexts.add(context + ": " + finding));
+    }
+
+    /** Returns everything that {@link #recordClipping} has recorded. */
+    Set<String> clippedTexts() {
+        return clippedTexts;
+    }
+
+    /**
+     * Sets the render scale.
+     *
+     * @param factor physical pixels per logical pixel in each direction
+     */
+    private void setRenderScale(int factor) {
+        Fx.run(() -> {
+            stage.setRenderScaleX(factor);
+            stage.setRenderScaleY(factor);
+            // Sizes measured in half pixels would otherwise persist until something else requests a layout.
+            Screenshots.invalidateLayout(scene().getRoot());
+        });
+    }
+
+    public void resize(int width, int height) {
+        Fx.run(() -> {
+            stage.setWidth(width);
+            stage.setHeight(height);
+        });
+        Fx.await("the window has its size", () -> scene().getWidth() == width && scene().getHeight() == height);
+        Screenshots.settle(stage);
+    }
+
+    /** Runs a task on the FX thread unless the window has closed, as JavaFX does after its last window. */
+    private void runOnFxThread(Runnable task) {
+        UiThread.executor().execute(() -> {
+            if (!closed) {
+                task.run();
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        clock.resume();
+        Fx.get(() -> {
+                    stage.close();
+                    return window.close();
+                })
+                .join();
+        Fx.run(() -> closed = true);
+        background.shutdownNow();
+    }
+}

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.testing;
+
+import dev.hearth.ui.Workbench;
+
+/** Reports a fixed speed for a clock that stands still. */
+final class FixedSimulationSpeed implements Workbench.SimulationSpeed {
+    @Override
+    public double factor() {
+        return 5;
+    }
+
+    @Override
+    public void setFactor(double factor) {
+        throw new UnsupportedOperationException("time stands still");
+    }
+}

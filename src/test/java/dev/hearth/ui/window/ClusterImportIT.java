@@ -1,0 +1,291 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.hearth.domain.cluster.AdoptionResult;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.SecretRetentionPolicy;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.PlanFileStore;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.ClippingCheck;
+import dev.hearth.ui.testing.FakeKeychain;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageId;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.event.Event;
+import javafx.geometry.BoundingBox;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.layout.VBox;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests importing clusters through the whole wizard. */
+@ExtendWith(HeadlessToolkit.class)
+class ClusterImportIT {
+    private static final Path KIT = Path.of("/media/stick/hearth-home.kit.age");
+
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private SessionFixture window;
+    private Stage stage;
+
+    private void open() {
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+    }
+
+    private void screenshot(String name, String focusSelector) {
+        Fx.run(() -> window.session.view().lookup(focusSelector).requestFocus());
+        Screenshots.settle(stage);
+        assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
+        Screenshots.takeInBothThemes(stage, name, window.session.view()::show);
+    }
+
+    private void click(String selector) {
+        Fx.run(() -> ((ButtonBase) window.session.view().lookup(selector)).fire());
+        Screenshots.settle(stage);
+    }
+
+    private void type(String selector, String text) {
+        // A choice button and a text field can share an id.
+        Fx.run(() -> window.session.view().lookupAll(selector).stream()
+                .filter(TextInputControl.class::isInstance)
+                .forEach(field -> ((TextInputControl) field).setText(text)));
+    }
+
+    private PageId page() {
+        return Fx.get(() -> window.session.wizard().currentProperty().get());
+    }
+
+    /** First tries a kubeconfig copied unchanged from k3s, then one that points to the servers. */
+    private void submitImportForm() {
+        click("#welcome-adoption");
+        type("#name", "home");
+        window.desktop.chosenPath = Optional.of(Path.of("home.yaml"));
+        workbench.servers = Optional.empty();
+        click("#adoption-kubeconfig");
+        screenshot("welcome-adopt-kubeconfig", "#adoption-cancel");
+        workbench.servers = Optional.of(UiSamples.adoption().draft().nodes());
+        click("#adoption-kubeconfig");
+        type("#ssh-user", "admin");
+        type("#ssh-sudo-secret", "canary-sudo");
+        screenshot("welcome-adopt", "#adoption-cancel");
+        click("#adoption-next");
+    }
+
+    @Test
+    void opensImportedClusterOnDashboard() {
+        workbench.adoption = Optional.of(UiSamples.adoption());
+        open();
+        submitImportForm();
+        screenshot("welcome-adopted", "#adoption-cancel");
+        click("#adoption-next");
+        assertEquals(PageId.CLUSTER, page());
+        assertEquals(Optional.of(Secret.of("canary-sudo")), workbench.find(SecretRef.sudoPassword("node2")));
+        assertEquals("yes", window.session.draft().get().nodes().getFirst().adopted());
+        assertEquals(List.of("home"), workbench.built);
+        assertNull(Fx.get(() -> window.session.view().lookup("#adoption-dialog")));
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void opensImportedClusterWithoutVipOnDashboard() {
+        workbench.adoption = Optional.of(UiSamples.adoptionWithoutVip());
+        open();
+        submitImportForm();
+        screenshot("welcome-adopted-alone", "#adoption-cancel");
+        click("#adoption-next");
+        assertEquals(PageId.CLUSTER, page());
+        Fx.run(() -> window.session.wizard().goToReached(PageId.NETWORK));
+        screenshot("network-alone", "#name");
+        assertEquals(
+                List.of(),
+                Fx.get(() -> window.session.wizard().currentPage().problems().getValue()),
+                "the address is that server's, and no conflict");
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void opensIncompleteImportOnPageThatNeedsInput() {
+        workbench.adoption = Optional.of(UiSamples.incompleteAdoption());
+        open();
+        submitImportForm();
+        screenshot("welcome-adopted-questions", "#adoption-cancel");
+        click("#adoption-next");
+        assertEquals(PageId.NETWORK, page());
+        assertEquals(List.of(), workbench.built);
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void skipsCompletePagesOfIncompleteImport() {
+        AdoptionResult complete = UiSamples.adoption();
+        List<ClusterDraft.Node> nodes = new ArrayList<>(complete.draft().nodes());
+        nodes.set(2, new ClusterDraft.Node("node3", "", "", "agent", "", ClusterDraft.Ssh.empty(), "yes"));
+        workbench.adoption =
+                Optional.of(new AdoptionResult(complete.draft().withNodes(nodes), complete.unmanaged(), List.of()));
+        open();
+        click("#welcome-adoption");
+        type("#name", "home");
+        type("#nodes-host", "192.168.1.11");
+        type("#ssh-user", "admin");
+        click("#adoption-next");
+        click("#adoption-next");
+        assertEquals(PageId.NODES, page());
+        assertEquals(true, Fx.get(() -> window.session.wizard().isReached(PageId.NETWORK)));
+        assertEquals(false, Fx.get(() -> window.session.wizard().isReached(PageId.REVIEW)));
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void opensRecoveryKitOnlyWithCorrectPassphrase() {
+        workbench.recoveryKits.passphrases.put(KIT, "lantern-orbit");
+        workbench.recoveryKits.plan = Optional.of("name: home");
+        workbench.planFile = new PlanFileStore.ReadResult(
+                UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")), List.of());
+        open();
+        click("#welcome-kit");
+        type("#kit-opening-passphrase", "lantern");
+        window.desktop.chosenPath = Optional.of(KIT);
+        click("#kit-opening-choose");
+        click("#kit-opening-next");
+        screenshot("welcome-kit-wrong", "#kit-opening-cancel");
+        type("#kit-opening-passphrase", "lantern-orbit");
+        click("#kit-opening-next");
+        screenshot("welcome-kit", "#kit-opening-cancel");
+        click("#kit-opening-next");
+        assertEquals(PageId.CLUSTER, page());
+        Fx.run(stage::close);
+    }
+
+    /** The previous cluster's keychain secrets are dropped, but the passphrase entered here is not. */
+    @Test
+    void keepsKitPassphraseAfterAnotherClusterWasOpen() {
+        workbench.recoveryKits.passphrases.put(KIT, "lantern-orbit");
+        workbench.recoveryKits.plan = Optional.of("name: home");
+        workbench.planFile = new PlanFileStore.ReadResult(UiSamples.draft(), List.of());
+        ClusterDraft attic = UiSamples.draft().withName("attic");
+        ((FakeKeychain) workbench.keychain)
+                .entries.put(
+                        "attic",
+                        SecretRetentionPolicy.selectForStorage(
+                                Map.of(SecretRef.recoveryPassphrase(), Secret.of("attic")), attic));
+        open();
+        Fx.run(() -> window.session.openNew(attic));
+        Fx.await(
+                "the keychain has told",
+                () -> workbench.find(SecretRef.recoveryPassphrase()).isPresent());
+        Fx.run(() -> window.session.wizard().navigateTo(PageId.WELCOME));
+        click("#welcome-kit");
+        type("#kit-opening-passphrase", "lantern-orbit");
+        window.desktop.chosenPath = Optional.of(KIT);
+        click("#kit-opening-choose");
+        click("#kit-opening-next");
+        click("#kit-opening-next");
+        assertEquals(PageId.CLUSTER, page());
+        assertEquals(Optional.of(Secret.of("lantern-orbit")), workbench.find(SecretRef.recoveryPassphrase()));
+        Fx.run(stage::close);
+    }
+
+    /** After the key is refused, the import dialog returns unchanged. */
+    @Test
+    void showsHostKeyPromptInPlaceOfImportDialog() {
+        open();
+        workbench.hosts.pinned.clear();
+        click("#welcome-adoption");
+        type("#name", "home");
+        type("#nodes-host", "192.168.1.11");
+        type("#ssh-user", "admin");
+        Fx.run(() -> window.session.view().lookup("#adoption-next").requestFocus());
+        click("#adoption-next");
+        assertEquals("host-key-refuse", focusedId());
+        assertEquals(Fx.get(() -> sceneBounds("#adoption-dialog")), Fx.get(() -> sceneBounds("#host-key-dialog")));
+        assertEquals(List.of("host-key-dialog"), Fx.get(() -> visibleIds("#adoption-next", "#host-key-dialog")));
+        press(KeyCode.TAB);
+        assertEquals("host-key-trust", focusedId());
+        click("#host-key-refuse");
+        assertEquals(List.of("adoption-next"), Fx.get(() -> visibleIds("#adoption-next", "#host-key-dialog")));
+        assertEquals("adoption-next", focusedId());
+        Fx.run(stage::close);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1280,800", "1024,700"})
+    void keepsDialogWithProblemInsideWindow(int width, int height) {
+        open();
+        Fx.run(() -> {
+            stage.setWidth(width);
+            stage.setHeight(height);
+        });
+        Fx.await(
+                "the window has its size",
+                () -> stage.getScene().getWidth() == width && stage.getScene().getHeight() == height);
+        click("#welcome-adoption");
+        type("#name", "home");
+        type("#nodes-host", "192.168.1.11");
+        type("#ssh-user", "admin");
+        click("#adoption-next");
+        assertEquals(
+                1,
+                Fx.get(() -> ((VBox) window.session.view().lookup("#adoption-problems"))
+                        .getChildren()
+                        .size()));
+        assertEquals(List.of(), Fx.get(() -> ClippingCheck.findClipped(window.session.view())));
+        assertEquals(
+                new BoundingBox(0, 0, width, height),
+                Fx.get(() -> window.session.view().getBoundsInParent()),
+                "nothing is drawn outside");
+        Fx.run(stage::close);
+    }
+
+    private String focusedId() {
+        return Fx.get(() -> stage.getScene().getFocusOwner().getId());
+    }
+
+    private void press(KeyCode code) {
+        Fx.run(() -> Event.fireEvent(
+                stage.getScene().getFocusOwner(),
+                new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false)));
+    }
+
+    private Bounds sceneBounds(String selector) {
+        Node node = window.session.view().lookup(selector);
+        return node.localToScene(node.getLayoutBounds());
+    }
+
+    /** Returns the ids of the matching nodes that are visible along with all their ancestors. */
+    private List<String> visibleIds(String... selectors) {
+        return Stream.of(selectors)
+                .map(window.session.view()::lookup)
+                .filter(Objects::nonNull)
+                .filter(node ->
+                        Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
+                .map(Node::getId)
+                .toList();
+    }
+}

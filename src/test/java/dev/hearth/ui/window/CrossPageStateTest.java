@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.page.certificates.CertificatesViewModel;
+import dev.hearth.ui.page.network.NetworkViewModel;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.page.recovery.RecoveryViewModel;
+import dev.hearth.ui.page.review.ReviewViewModel;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageContext;
+import dev.hearth.ui.wizard.PageId;
+import dev.hearth.ui.wizard.WizardViewModel;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Tests state that one page sets and another depends on. */
+class CrossPageStateTest {
+    private static final String STRONG_PASSPHRASE = "lantern-orbit-mussel-thirteen";
+    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final PageContext context = new PageContext(
+            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
+    private final NetworkViewModel network = new NetworkViewModel(context);
+    private final NodesViewModel nodes = new NodesViewModel(context);
+    private final CertificatesViewModel certificates = new CertificatesViewModel(context);
+    private final RecoveryViewModel recovery = new RecoveryViewModel(context);
+    private final ReviewViewModel review = new ReviewViewModel(context);
+    private final WizardViewModel wizard =
+            new WizardViewModel(draft, List.of(network, nodes, certificates, recovery, review));
+
+    CrossPageStateTest() {
+        nodes.onReady(wizard::advance);
+        nodes.onNavigateToProblem(wizard::navigateTo);
+        review.setPreflightBlocker(nodes.preflight()::findBlocker);
+        review.setInputBlocker(recovery::findPassphraseMismatch);
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.77"));
+        workbench.preflight = spec -> UiSamples.passingReport();
+    }
+
+    @Test
+    void runsPreflightWhileDomainIsMissing() {
+        draft.open(UiSamples.draft()
+                .withPlatform(ClusterDraft.Platform.empty()
+                        .withCertificates(new ClusterDraft.Certificates(
+                                "", "", "cloudflare", ClusterDraft.Route53.empty(), ClusterDraft.Rfc2136.empty()))));
+        wizard.resumeDraft();
+        assertEquals(PageId.NODES, wizard.currentProperty().get());
+        wizard.next();
+        assertEquals(PageId.CERTIFICATES, wizard.currentProperty().get());
+        assertTrue(nodes.preflight().isResultCurrent());
+    }
+
+    @Test
+    void blocksBuildOnUncheckedOrFailedNodes() {
+        toReview();
+        assertEquals(List.of(), openCheckCodes());
+
+        wizard.goToReached(PageId.NODES);
+        nodes.select(2);
+        nodes.field("nodes.host").textProperty().set("192.168.1.77");
+        wizard.goToReached(PageId.REVIEW);
+        assertEquals(List.of(""), openCheckCodes(), "another machine");
+        wizard.next();
+        assertEquals(PageId.NODES, wizard.currentProperty().get(), "where that is mended");
+
+        workbench.preflight = spec -> UiSamples.reportWithFindings();
+        nodes.runPreflight(() -> {});
+        wizard.goToReached(PageId.REVIEW);
+        assertEquals(List.of("found"), openCheckCodes());
+    }
+
+    @Test
+    void doesNotUseMismatchedPassphrase() {
+        workbench.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        toReview();
+        wizard.goToReached(PageId.RECOVERY);
+        enterPassphrase("lantern-orbit-mussel-thirtene", STRONG_PASSPHRASE);
+        wizard.goToReached(PageId.REVIEW);
+        assertTrue(review.primaryText().getValue().startsWith("C_ontinue"), "also what goes on");
+        assertEquals(
+                Optional.empty(), workbench.find(SecretRef.recoveryPassphrase()), "neither kit nor keychain gets it");
+        wizard.next();
+        assertEquals(PageId.RECOVERY, wizard.currentProperty().get());
+        assertEquals(
+                Optional.of(ProblemCode.PASSPHRASE_DIFFERS),
+                recovery.field("recovery.repeat").problemProperty().get().map(Problem::code));
+        enterPassphrase(STRONG_PASSPHRASE, STRONG_PASSPHRASE);
+        wizard.goToReached(PageId.REVIEW);
+        wizard.next();
+        assertTrue(draft.preparedProperty().get().isPresent());
+    }
+
+    private void toReview() {
+        draft.set(UiSamples.draft());
+        enterPassphrase(STRONG_PASSPHRASE, STRONG_PASSPHRASE);
+        for (int page = 0; page < 4; page++) {
+            wizard.next();
+        }
+        assertEquals(PageId.REVIEW, wizard.currentProperty().get());
+    }
+
+    private void enterPassphrase(String typed, String confirmation) {
+        recovery.field("recovery.passphrase").textProperty().set(typed);
+        recovery.field("recovery.repeat").textProperty().set(confirmation);
+    }
+
+    private List<String> openCheckCodes() {
+        return review.problems().getValue().stream()
+                .filter(problem -> problem.code() == ProblemCode.CHECKS_OPEN)
+                .map(problem -> problem.args().getOrDefault("code", ""))
+                .toList();
+    }
+
+    @Test
+    void dropsDecisionsWhenNodeIsRemovedOrReplaced() {
+        PreflightDecisions decisions = new PreflightDecisions(
+                Set.of("node3/res.mem", "node1/res.mem", "lan/192.168.1.200"), Set.of("node3/net.fw"));
+        PreflightDecisions remaining = new PreflightDecisions(Set.of("node1/res.mem", "lan/192.168.1.200"), Set.of());
+        draft.open(UiSamples.draft().withDecisions(decisions));
+        nodes.onEnter();
+        nodes.select(2);
+        nodes.remove();
+        assertEquals(remaining, draft.get().decisions());
+        nodes.history().undo();
+        assertEquals(decisions, draft.get().decisions(), "with the machine it comes back");
+
+        nodes.select(2);
+        nodes.field("nodes.host").textProperty().set("192.168.1.7");
+        assertEquals(decisions, draft.get().decisions(), "while it is typed nothing is lost");
+        nodes.field("nodes.host").textProperty().set("192.168.1.77");
+        nodes.field("nodes.host").markTouched();
+        assertEquals(remaining, draft.get().decisions());
+    }
+
+    @Test
+    void clearsProblemOfUnusedKeyFile() {
+        draft.open(UiSamples.draft());
+        wizard.next();
+        Map<String, String> missingKeyArgs = Map.of("path", "~/.ssh/gone");
+        workbench.hosts.problems.put("~/.ssh/gone", Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, missingKeyArgs));
+        nodes.field("ssh.key").textProperty().set("~/.ssh/gone");
+        nodes.field("ssh.key").markTouched();
+        assertEquals(List.of(FieldPath.of("ssh.key")), keyProblems());
+        nodes.field("ssh.login").textProperty().set("agent");
+        assertEquals(List.of(), keyProblems());
+
+        nodes.select(1);
+        nodes.setOverriding(true);
+        nodes.field("nodes.ssh.login").textProperty().set("key");
+        nodes.field("nodes.ssh.key").textProperty().set("~/.ssh/gone");
+        nodes.field("nodes.ssh.key").markTouched();
+        assertEquals(List.of(FieldPath.node(1, "ssh.key")), keyProblems());
+        nodes.remove();
+        assertEquals(List.of(), keyProblems(), "the next node has its place now");
+    }
+
+    private List<FieldPath> keyProblems() {
+        return draft.reportedProblemsProperty().get().stream()
+                .filter(problem -> problem.code() == ProblemCode.SSH_KEY_UNREADABLE)
+                .map(Problem::field)
+                .toList();
+    }
+
+    @Test
+    void suggestsOnlyUnusedAddresses() {
+        draft.set(UiSamples.draft());
+        draft.occupancyProperty().set(UiSamples.occupancy());
+        assertFalse(network.scan().addressesInUseProperty().get().isEmpty());
+        network.suggestAddresses();
+        assertEquals(List.of(), network.scan().addressesInUseProperty().get());
+        assertFalse(draft.occupancyProperty()
+                .get()
+                .findDevice(Ipv4.of(draft.get().network().vip()))
+                .isPresent());
+    }
+}

@@ -1,0 +1,594 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.port.ClusterStore.StoredCluster;
+import dev.hearth.ui.page.review.ReviewViewModel;
+import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.AppFixture;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.FxWatchdog;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.testing.WizardTour;
+import dev.hearth.ui.wizard.PageId;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextInputControl;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Walks from the first page to the last on the Practice homelab using only the keyboard, with the real plans and engine
+ * in the whole window. It takes the pages' screenshots along the way.
+ */
+@ExtendWith(HeadlessToolkit.class)
+class KeyboardTourIT {
+    private static final List<String> FRAME_CONTROLS = List.of("practice", "theme", "menu", "back", "next");
+
+    @TempDir
+    Path folder;
+
+    private AppFixture app;
+    private KeyboardDriver keyboard;
+    private WizardTour tour;
+
+    @Test
+    void completesWizardWithKeyboardOnly() {
+        try (AppFixture opened = new AppFixture(realWorkbench());
+                WizardTour wizardTour = new WizardTour(opened, FxWatchdog.forTour())) {
+            app = opened;
+            keyboard = opened.keyboard;
+            tour = wizardTour;
+            visitWelcome();
+            visitNetwork();
+            visitNodes();
+            visitCertificates();
+            visitGit();
+            visitRecovery();
+            visitReview();
+            startBuild();
+            failAndRetry();
+            visitSummary();
+            visitCluster();
+            assertEquals(Map.of(), tour.stalls());
+        }
+    }
+
+    private static FakeWorkbench realWorkbench() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.listed.add(new StoredCluster(
+                "home",
+                UiSamples.NOW.minus(Duration.ofMinutes(12)),
+                Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
+                3,
+                Optional.empty()));
+        workbench.listed.add(new StoredCluster(
+                "attic", UiSamples.NOW.minus(Duration.ofHours(5)), Optional.empty(), 1, Optional.empty()));
+        return workbench;
+    }
+
+    private void visitWelcome() {
+        tour.awaitPage(PageId.WELCOME, "welcome-new");
+        Fx.await("the clusters are listed", () -> app.scene().lookup("#open-home") != null);
+        tour.assertTabReaches(
+                "welcome-new",
+                "welcome-practice",
+                "welcome-open-file",
+                "welcome-adoption",
+                "welcome-kit",
+                "open-home",
+                "open-attic",
+                "theme");
+        app.screenshot("welcome");
+        visitImportDialogs();
+        keyboard.tabTo("welcome-practice").press(KeyCode.ENTER);
+    }
+
+    /** Each import method opens a dialog, and cancelling returns the focus. */
+    private void visitImportDialogs() {
+        keyboard.tabTo("welcome-adoption").press(KeyCode.ENTER);
+        assertEquals("name", keyboard.focusedId());
+        Screenshots.settle(app.stage());
+        tour.assertTabReaches(
+                "name",
+                "nodes-host",
+                "ssh-user",
+                "ssh-port",
+                "ssh-login-key",
+                "ssh-key",
+                "ssh-sudo-password",
+                "ssh-sudo-secret",
+                "ssh-jump",
+                "adoption-cancel",
+                "adoption-next");
+        assertFalse(keyboard.tabCycle().contains("welcome-new"));
+        keyboard.press(KeyCode.ESCAPE);
+        assertEquals("welcome-adoption", keyboard.focusedId());
+        keyboard.tabTo("welcome-kit").press(KeyCode.ENTER);
+        assertEquals("kit-opening-file", keyboard.focusedId());
+        Screenshots.settle(app.stage());
+        tour.assertTabCycle(
+                "kit-opening-file",
+                "kit-opening-choose",
+                "kit-opening-passphrase",
+                "kit-opening-cancel",
+                "kit-opening-next");
+        keyboard.press(KeyCode.ESCAPE);
+        assertEquals("welcome-kit", keyboard.focusedId());
+    }
+
+    private void visitNetwork() {
+        tour.awaitPage(PageId.NETWORK, "name");
+        tour.assertTabReaches(
+                "name",
+                "network-subnet",
+                "network-gateway",
+                "network-dns",
+                "network-dhcp",
+                "network-reserved",
+                "network-vip",
+                "network-pool",
+                "network-traefik",
+                "network-api-name",
+                "propose",
+                "subnet-map");
+        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
+        app.screenshot("network");
+        app.screenshotSmall("network-small");
+
+        keyboard.tabTo("network-vip").replaceText("192.168.5.12").press(KeyCode.ENTER);
+        tour.awaitPage(PageId.NETWORK, "network-vip");
+        app.screenshot("network-conflict");
+        keyboard.replaceText("192.168.5.200");
+        keyboard.tabTo("subnet-map").press(KeyCode.RIGHT).press(KeyCode.DOWN);
+        assertTrue(tour.text("map-cursor").contains("192.168.5."), () -> tour.text("map-cursor"));
+        keyboard.tabTo("look").press(KeyCode.ENTER);
+        Fx.await(
+                "the LAN was looked at",
+                () -> !tour.text("look-said").contains(" of ")
+                        && tour.text("look-said").contains("answer."));
+        assertEquals(
+                List.of("192.168.5.1", "192.168.5.11", "192.168.5.12", "192.168.5.13"),
+                Fx.get(() -> app.window().session().draft().occupancyProperty().get().devices().keySet().stream()
+                        .map(Object::toString)
+                        .limit(4)
+                        .toList()));
+        assertEquals("look", keyboard.focusedId());
+        keyboard.tabTo("name").press(KeyCode.ENTER);
+    }
+
+    private void visitNodes() {
+        tour.awaitPage(PageId.NODES, "nodes-name");
+        tour.assertTabReaches(
+                "node-table",
+                "add-node",
+                "nodes-name",
+                "nodes-host",
+                "nodes-address",
+                "nodes-role-server",
+                "test-connection",
+                "remove-node",
+                "preflight-run",
+                "ssh-user",
+                "ssh-port",
+                "ssh-login-password",
+                "ssh-password",
+                "ssh-sudo-password",
+                "ssh-sudo-secret",
+                "nodes-keep");
+        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
+        app.screenshot("nodes");
+        app.screenshotSmall("nodes-small");
+        keyboard.tabTo("node-table").press(KeyCode.DOWN);
+        assertEquals("node2", Fx.get(() -> ((TextInputControl) app.scene().lookup("#nodes-name")).getText()));
+
+        String idleLabel = tour.text("test-connection");
+        keyboard.tabTo("test-connection").press(KeyCode.ENTER);
+        tour.awaitHostKeyDialog();
+        keyboard.press(KeyCode.ESCAPE);
+        tour.awaitHostKeyDialogClosed("test-connection");
+        // While the test runs, the same button cancels it.
+        Fx.await("the test is over", () -> tour.text("test-connection").equals(idleLabel));
+        keyboard.press(KeyCode.ENTER);
+        tour.awaitHostKeyDialog();
+        keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
+        tour.awaitHostKeyDialogClosed("test-connection");
+
+        tour.toggleFault("vip-taken");
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+        tour.awaitHostKeyDialog();
+        tour.assertTabCycle("fingerprint-node1", "fingerprint-node3", "host-key-refuse", "host-key-trust");
+        app.screenshot("host-key", "preflight.running");
+        keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
+        Fx.await("the taken address is found", () -> tour.problemCount() > 0);
+        tour.awaitPage(PageId.NODES, "next");
+        app.screenshot("nodes-preflight");
+        tour.toggleFault("vip-taken");
+        keyboard.tabTo("preflight-run").press(KeyCode.ENTER);
+        // While the checks run there are no known problems either, and Next waits for them.
+        Fx.await(
+                "the checks are over",
+                () -> app.window().session().nodes().preflight().isResultCurrent());
+        assertEquals(0, tour.problemCount());
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+    }
+
+    private void visitCertificates() {
+        tour.awaitPage(PageId.CERTIFICATES, "scope-platform");
+        tour.assertTabReaches(
+                "scope-platform", "certificates-provider-private-ca", "certificates-domain", "add-service");
+        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
+        keyboard.tabTo("certificates-provider-private-ca").press(KeyCode.RIGHT);
+        assertEquals(
+                "route53",
+                app.window().session().draft().get().platform().certificates().provider());
+        tour.assertTabReaches(
+                "certificates-provider-route53",
+                "certificates-domain",
+                "certificates-email",
+                "certificates-route53-access-key-id",
+                "certificates-credential",
+                "provider-page",
+                "provider-page-copy",
+                "provider-open",
+                "provider-permission",
+                "provider-permission-copy",
+                "rehearse");
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+        tour.awaitPage(PageId.CERTIFICATES, "certificates-route53-access-key-id");
+        keyboard.tabTo("certificates-domain").type("home.example.com");
+        keyboard.tabTo("certificates-provider-route53").press(KeyCode.LEFT);
+        keyboard.tabTo("add-service").press(KeyCode.ENTER);
+        assertEquals("services-name-0", keyboard.focusedId());
+        keyboard.type("nas")
+                .tabTo("services-address-0")
+                .type("192.168.5.5")
+                .tabTo("services-port-0")
+                .type("5001")
+                .tabTo("services-scheme-0")
+                .press(KeyCode.SPACE);
+        assertEquals(
+                "https",
+                app.window()
+                        .session()
+                        .draft()
+                        .get()
+                        .platform()
+                        .services()
+                        .getFirst()
+                        .scheme());
+        app.screenshotSmall("certificates-small");
+        keyboard.tabTo("remove-service-0").press(KeyCode.ENTER);
+        assertEquals("add-service", keyboard.focusedId());
+        keyboard.tabTo("scope-platform").press(KeyCode.RIGHT);
+        assertEquals(false, app.window().session().wizard().isApplicable(PageId.RECOVERY));
+        keyboard.press(KeyCode.LEFT);
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+    }
+
+    private void visitGit() {
+        tour.awaitPage(PageId.GIT, "git-kind-none");
+        keyboard.press(KeyCode.RIGHT);
+        assertEquals(
+                "ssh", app.window().session().draft().get().platform().git().kind());
+        tour.assertTabReaches(
+                "git-kind-ssh",
+                "git-place",
+                "git-branch",
+                "git-key",
+                "git-key-choose",
+                "git-test",
+                "deploy-key-show",
+                "argo-cd-high-availability-no");
+        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+        tour.awaitPage(PageId.GIT, "git-place");
+        keyboard.type("git@git.home.arpa:ann/home.git");
+        keyboard.tabTo("deploy-key-show").press(KeyCode.ENTER);
+        Fx.await(
+                "the key is shown",
+                () -> app.scene().lookup("#deploy-key").getParent().isVisible());
+        tour.assertTabReaches("deploy-key", "deploy-key-copy");
+        keyboard.tabTo("git-test").press(KeyCode.ENTER);
+        tour.awaitHostKeyDialog();
+        tour.assertTabCycle("fingerprint-git.home.arpa", "host-key-refuse", "host-key-trust");
+        keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
+        tour.awaitHostKeyDialogClosed("git-test");
+        Fx.await(
+                "the repository answers",
+                () -> !app.window()
+                        .session()
+                        .git()
+                        .connectionTest()
+                        .stateProperty()
+                        .get()
+                        .contents()
+                        .isEmpty());
+        app.screenshotSmall("git-small");
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+    }
+
+    private void visitRecovery() {
+        tour.awaitPage(PageId.RECOVERY, "recovery-passphrase");
+        tour.assertTabReaches(
+                "recovery-file",
+                "recovery-file-choose",
+                "recovery-passphrase",
+                "recovery-repeat",
+                "recovery-kept-at",
+                "recovery-restore-fold");
+        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
+        keyboard.tabTo("recovery-passphrase")
+                .type("lantern-orbit-mussel-thirteen")
+                .press(KeyCode.ENTER);
+        tour.awaitPage(PageId.RECOVERY, "recovery-repeat");
+        keyboard.type("lantern-orbit-mussel-thirteen");
+        keyboard.tabTo("recovery-kept-at").type("desk");
+        keyboard.tabTo("recovery-restore-fold").press(KeyCode.SPACE);
+        Screenshots.settle(app.stage());
+        tour.assertTabReaches("recovery-restore", "recovery-restore-choose", "recovery-restore-passphrase");
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+    }
+
+    private void visitReview() {
+        tour.awaitPage(PageId.REVIEW, "changes-scroll");
+        awaitDryRun();
+        Fx.await(
+                "it is known what comes",
+                () -> !app.scene().lookup("#review-files-more").isDisabled());
+        app.screenshot("review");
+        app.screenshotSmall("review-small");
+        tour.assertTabReaches(
+                "changes-scroll",
+                "review-again",
+                "changes-search",
+                "fold-node1",
+                "order-keep",
+                "review-files-more",
+                "review-facts");
+        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
+        // Enter in the search field must not start the build.
+        keyboard.tabTo("changes-search")
+                .type("write node2")
+                .press(KeyCode.ENTER)
+                .tabTo("review-files-more")
+                .press(KeyCode.ENTER);
+        app.screenshot("review-found");
+        keyboard.press(KeyCode.ENTER).tabTo("changes-search").press(KeyCode.ESCAPE);
+        Fx.await("all is shown again", () -> app.scene().lookup("#changes-node1") != null);
+        keyboard.tabTo("order-keep").press(KeyCode.RIGHT);
+        assertEquals("overlap", app.window().session().draft().get().advanced().order());
+        awaitDryRun();
+        keyboard.press(KeyCode.LEFT);
+        awaitDryRun();
+    }
+
+    private void startBuild() {
+        app.clock.pauseIn("node2/join-server", 12);
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+        tour.awaitPage(PageId.RUN, "run-steps");
+        Fx.await("the second server joins", app.clock::isPausedAndIdle);
+        tour.assertTabReaches(
+                "run-steps",
+                "run-log",
+                "run-log-place",
+                "run-log-component",
+                "run-log-level",
+                "run-log-step",
+                "run-log-search",
+                "run-log-copy",
+                "run-finish",
+                "run-stop");
+        tour.assertTabReaches("practice", "theme");
+        app.screenshot("run-progress");
+        app.screenshotSmall("run-small");
+
+        keyboard.tabTo("run-stop").press(KeyCode.ENTER);
+        assertEquals("run-keep", keyboard.focusedId());
+        keyboard.press(KeyCode.ESCAPE);
+        assertEquals("run-stop", keyboard.focusedId());
+    }
+
+    private void failAndRetry() {
+        tour.toggleFault("node-dies");
+        app.clock.resume();
+        Fx.await(
+                "the run has failed",
+                () -> app.scene().lookup("#run-card-retry") != null
+                        && !app.scene().lookup("#run-card-retry").isDisabled());
+        Fx.await("it was looked what is behind that", app::wasDiagnosed);
+        app.screenshot("run-failed");
+        assertEquals(1, tour.problemCount());
+        tour.assertTabReaches("run-card-retry", "run-card-report");
+        tour.toggleFault("node-dies");
+        keyboard.tabTo("run-card-retry").press(KeyCode.ENTER);
+        assertEquals("run-steps", keyboard.focusedId());
+        Fx.await(
+                "the cluster is ready",
+                () -> ((Labeled) app.scene().lookup("#next")).getText().contains("proof"));
+        app.screenshot("run-finished");
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+    }
+
+    private void visitSummary() {
+        tour.awaitPage(PageId.DONE, "page-done");
+        Fx.await("the kubeconfig is offered", () -> app.scene().lookup("#done-merge-ask") != null);
+        app.screenshot("done");
+        app.screenshotSmall("done-small");
+        tour.assertTabReaches(
+                "done-server-copy",
+                "done-members",
+                "done-merge-ask",
+                "done-next-nodes-copy",
+                "done-next-pods-copy",
+                "done-next-server-copy",
+                "done-link-argo-cd-open",
+                "done-link-traefik-open",
+                "done-hosts-copy",
+                "done-authority-save",
+                "done-password-show",
+                "theme");
+        assertEquals("11 of 11", tour.text("done-proved"));
+        app.screenshot("done-end");
+        showAndDeletePassword();
+        app.reportNodeOffline("node2");
+        Fx.await(
+                "a member is away",
+                () -> app.scene().getRoot().lookupAll("#done-members .table-cell").stream()
+                        .anyMatch(
+                                cell -> ((Labeled) cell).getText() instanceof String text && text.contains("Unknown")));
+        keyboard.tabTo("done-members");
+        app.screenshot("done-away");
+        keyboard.tabTo("done-merge-ask").press(KeyCode.ENTER);
+        assertEquals("done-merge-yes", keyboard.focusedId());
+        keyboard.press(KeyCode.ENTER);
+        Fx.await("it is merged", () -> app.scene().lookup("#done-merged") != null);
+        app.desktop.chosenPath = Optional.of(folder);
+        keyboard.tabTo("done-authority-save").press(KeyCode.ENTER);
+        Fx.await(
+                "the CA's certificate is saved",
+                () -> Files.exists(folder.resolve("practice-ca.crt"))
+                        && app.scene().lookup("#done-authority-saved .h-done") != null);
+    }
+
+    private void visitCluster() {
+        keyboard.tabTo("next").press(KeyCode.ENTER);
+        tour.awaitPage(PageId.CLUSTER, "cluster-look");
+        Fx.await(
+                "it was looked at",
+                () -> tour.text("cluster-age").startsWith("Looked")
+                        && tour.text("cluster-headline").contains("Healthy"));
+        tour.assertTabReaches(
+                "cluster-look",
+                "cluster-growth",
+                "cluster-removal",
+                "cluster-snapshot",
+                "cluster-more",
+                "graph-zoom-in",
+                "cluster-members",
+                "run-detail",
+                "theme");
+        app.screenshot("cluster");
+        app.screenshotSmall("cluster-small");
+        keyboard.tabTo("cluster-removal").press(KeyCode.ENTER);
+        Fx.await("it is asked back", () -> app.scene().lookup("#aftercare-dialog") != null);
+        assertEquals("aftercare-cancel", keyboard.focusedId());
+        assertEquals(
+                List.of(),
+                Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
+        keyboard.tabTo("aftercare-node").press(KeyCode.DOWN).press(KeyCode.DOWN);
+        keyboard.tabTo("aftercare-fewer").press(KeyCode.SPACE);
+        keyboard.tabTo("aftercare-typed").type("node2");
+        Screenshots.settle(app.stage());
+        Fx.await(
+                "its volumes are known",
+                () -> !app.scene().lookup("#aftercare-go").isDisabled());
+        tour.assertTabCycle("aftercare-node", "aftercare-fewer", "aftercare-typed", "aftercare-cancel", "aftercare-go");
+        app.screenshot("cluster-remove");
+        keyboard.press(KeyCode.ESCAPE);
+        Fx.await("nothing is asked any more", () -> app.scene().lookup("#aftercare-dialog") == null);
+        assertEquals("cluster-removal", keyboard.focusedId());
+        visitAddNode();
+        keyboard.tabTo("cluster-more")
+                .press(KeyCode.SPACE)
+                .press(KeyCode.DOWN)
+                .press(KeyCode.DOWN)
+                .press(KeyCode.DOWN)
+                .press(KeyCode.DOWN)
+                .press(KeyCode.ENTER);
+        Fx.await("it is asked back", () -> app.scene().lookup("#aftercare-dialog") != null);
+        app.screenshot("cluster-uninstall");
+        keyboard.press(KeyCode.ESCAPE);
+        assertEquals("cluster-more", keyboard.focusedId());
+        app.reportNodeOffline("node2");
+        Fx.await(
+                "a node is away, and that was looked at",
+                () -> tour.problemCount() > 0
+                        && tour.text("cluster-headline").contains("Degraded")
+                        && tour.text("cluster-age").equals("Looked just now"));
+        assertFalse(Fx.get(() -> app.scene().lookup("#story-choose").isVisible()), "it is mended on the page");
+        app.screenshot("cluster-away");
+    }
+
+    /** Walks through the dialog without adding the node. The checks look the same as on the Nodes page. */
+    private void visitAddNode() {
+        keyboard.tabTo("cluster-growth").press(KeyCode.ENTER);
+        Fx.await("a node is asked for", () -> app.scene().lookup("#growth-dialog") != null);
+        Fx.await("the address was asked", () -> tour.text("growth-there").contains("answers"));
+        Screenshots.settle(app.stage());
+        assertEquals(
+                List.of(),
+                Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
+        assertEquals("nodes-name", Fx.get(() -> app.scene().getFocusOwner().getId()));
+        List<String> tabStops = keyboard.tabCycle();
+        assertTrue(
+                tabStops.containsAll(List.of(
+                        "nodes-name",
+                        "nodes-host",
+                        "nodes-role-agent",
+                        "test-connection",
+                        "growth-cancel",
+                        "growth-next")),
+                tabStops::toString);
+        assertFalse(tabStops.contains("cluster-look"), tabStops::toString);
+        app.screenshot("cluster-add");
+        keyboard.tabTo("growth-next").press(KeyCode.ENTER);
+        tour.awaitHostKeyDialog();
+        keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
+        Fx.await(
+                "it is checked",
+                () -> !Fx.get(() -> app.scene().lookup("#growth-next").isDisabled()));
+        app.screenshot("cluster-add-checks");
+        keyboard.tabTo("growth-next").press(KeyCode.ENTER);
+        Fx.await(
+                "it was looked what that changes",
+                () -> app.scene().lookup("#growth-others") instanceof Labeled others
+                        && others.getText().startsWith("0 changes"));
+        Fx.await(
+                "the page tells how long ago its own look was",
+                () -> tour.text("cluster-age").equals("Looked 30 s ago"));
+        app.screenshot("cluster-add-review");
+        keyboard.press(KeyCode.ESCAPE);
+        Fx.await("nothing is asked any more", () -> app.scene().lookup("#growth-dialog") == null);
+        assertEquals(3, app.window().session().draft().get().nodes().size());
+    }
+
+    /** The password is shown on request and deleted after a confirmation. */
+    private void showAndDeletePassword() {
+        keyboard.tabTo("done-password-show").press(KeyCode.ENTER);
+        Fx.await("the password is shown", () -> app.scene().lookup("#done-admin-password") != null);
+        assertEquals("done-password-delete", keyboard.focusedId());
+        Screenshots.settle(app.stage());
+        app.screenshot("done-password");
+        tour.assertTabReaches("done-admin-password", "done-admin-password-copy");
+        keyboard.tabTo("done-password-delete").press(KeyCode.ENTER);
+        assertEquals("done-password-no", keyboard.focusedId());
+        keyboard.tabTo("done-password-yes").press(KeyCode.ENTER);
+        Fx.await("it is deleted", () -> app.scene().lookup("#done-password-card .h-done") != null);
+        assertEquals(null, Fx.get(() -> app.scene().lookup("#done-admin-password")));
+    }
+
+    /** Waits for the dry run and its display. The previous result stays visible during the busy indicator's delay. */
+    private void awaitDryRun() {
+        Fx.await(
+                "the dry run has ended",
+                () -> app.window().session().review().stateProperty().get().phase() == ReviewViewModel.Phase.FINISHED
+                        && ((Labeled) app.scene().lookup("#review-age"))
+                                .getText()
+                                .contains("now"));
+    }
+}

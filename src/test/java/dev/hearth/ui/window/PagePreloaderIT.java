@@ -1,0 +1,147 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.ui.testing.AppFixture;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.wizard.PageId;
+import dev.hearth.ui.wizard.WizardView;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javafx.event.Event;
+import javafx.geometry.Bounds;
+import javafx.scene.Parent;
+import javafx.scene.control.TableView;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.input.PickResult;
+import javafx.scene.text.Text;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class PagePreloaderIT {
+    private final Deque<Runnable> scheduled = new ArrayDeque<>();
+    private Duration longestDelay = Duration.ZERO;
+
+    @Test
+    void preloadsPagesInChunksAfterUserActivity() {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            WizardView view = app.window().session().view();
+            Fx.run(() -> PagePreloader.install(view, this::schedule, Runnable::run));
+            assertTrue(scheduled.isEmpty());
+            Fx.run(() -> Event.fireEvent(view, mouseMoved()));
+            Fx.run(() -> Event.fireEvent(view, mouseMoved()));
+            assertEquals(1, scheduled.size());
+            int chunks = 0;
+            while (!scheduled.isEmpty()) {
+                Fx.run(scheduled.remove());
+                chunks++;
+            }
+            assertTrue(chunks > 2 * PageId.values().length, chunks + " pieces");
+            assertEquals(Optional.empty(), Fx.get(view::preloadNextChunk));
+            assertTrue(longestDelay.compareTo(Duration.ofSeconds(1)) > 0, "while others only pass by");
+        }
+    }
+
+    @Test
+    void preloadedPageMatchesPageBuiltOnDemand() {
+        Map<PageId, List<String>> onDemand = renderPages(0);
+        assertEquals(List.of(), differences(onDemand, renderPages(Integer.MAX_VALUE)));
+        assertEquals(List.of(), differences(onDemand, renderPages(3)), "asked for before it was ready");
+    }
+
+    private Runnable schedule(Duration delay, Runnable task) {
+        scheduled.add(task);
+        longestDelay = longestDelay.compareTo(delay) < 0 ? delay : longestDelay;
+        return () -> scheduled.remove(task);
+    }
+
+    private static List<String> differences(Map<PageId, List<String>> one, Map<PageId, List<String>> other) {
+        return one.keySet().stream()
+                .flatMap(page -> other.get(page).stream()
+                        .filter(description -> !one.get(page).contains(description))
+                        .map(description -> page + " " + description))
+                .toList();
+    }
+
+    private static Map<PageId, List<String>> renderPages(int chunks) {
+        Map<PageId, List<String>> layouts = new EnumMap<>(PageId.class);
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            WizardSession session = app.window().session();
+            for (PageId page : PageId.values()) {
+                Fx.run(() -> {
+                    int preloaded = 0;
+                    while (preloaded < chunks
+                            && session.view().preloadNextChunk().isPresent()) {
+                        preloaded++;
+                    }
+                    session.wizard().navigateTo(page);
+                });
+                Screenshots.settle(app.stage());
+                layouts.put(
+                        page,
+                        Fx.get(() -> describeVisibleNodes(app.scene().getRoot()).toList()));
+            }
+        }
+        return layouts;
+    }
+
+    /**
+     * Describes the visible nodes and their bounds. The content of tables is skipped, because columns remember their
+     * earlier widths.
+     */
+    private static Stream<String> describeVisibleNodes(Parent parent) {
+        return parent.getChildrenUnmodifiable().stream()
+                .filter(node -> node.isVisible()
+                        && !(node instanceof Text text && text.getText().isEmpty()))
+                .flatMap(node -> {
+                    Bounds bounds = node.localToScene(node.getLayoutBounds());
+                    String description = "%s %s at %.0f %.0f, %.0f x %.0f"
+                            .formatted(
+                                    node.getClass().getSimpleName(),
+                                    node.getId(),
+                                    bounds.getMinX(),
+                                    bounds.getMinY(),
+                                    bounds.getWidth(),
+                                    bounds.getHeight());
+                    return Stream.concat(
+                            Stream.of(description),
+                            node instanceof Parent inner && !(node instanceof TableView)
+                                    ? describeVisibleNodes(inner)
+                                    : Stream.empty());
+                });
+    }
+
+    private static MouseEvent mouseMoved() {
+        return new MouseEvent(
+                MouseEvent.MOUSE_MOVED,
+                5,
+                5,
+                5,
+                5,
+                null,
+                0,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                false,
+                new PickResult(null, 5, 5));
+    }
+}

@@ -1,0 +1,582 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.platform.ReplicaIncrease;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.ssh.SshHost;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.port.ClusterStore.StoredCluster;
+import dev.hearth.port.LocalSshSettings;
+import dev.hearth.port.Preflight;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.subnetmap.SubnetMap;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageId;
+import dev.hearth.ui.wizard.PageStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ComboBox;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.ListView;
+import javafx.scene.control.ScrollPane;
+import javafx.scene.control.TableView;
+import javafx.scene.control.TextArea;
+import javafx.scene.control.TextField;
+import javafx.stage.Stage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Takes screenshots of states that the Practice tour does not reach, such as a subnet too large for numbered cells and
+ * findings of each kind.
+ */
+@ExtendWith(HeadlessToolkit.class)
+class PageScreenshotsIT {
+    @Test
+    void welcomeShowsUnreadableDraft() {
+        screenshot(
+                "welcome-unread",
+                PageId.WELCOME,
+                () -> {
+                    FakeWorkbench workbench = new FakeWorkbench();
+                    workbench.listed.add(new StoredCluster(
+                            "home",
+                            UiSamples.NOW.minus(Duration.ofMinutes(12)),
+                            Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
+                            3,
+                            Optional.empty()));
+                    workbench.unreadable.add(Problem.blocking(
+                                    ProblemCode.STORE_CORRUPT,
+                                    Map.of(
+                                            "path",
+                                            "~/.local/share/hearth/clusters/attic/draft.yaml",
+                                            "kept",
+                                            "~/.local/share/hearth/clusters/attic/draft.yaml.corrupt-20261122-120000-123"))
+                            .withDetail("line 3: a list"));
+                    return workbench;
+                },
+                window -> {});
+    }
+
+    @Test
+    void welcomeShowsLastHealthOfEachCluster() {
+        screenshot(
+                "welcome-clusters",
+                PageId.WELCOME,
+                () -> {
+                    FakeWorkbench workbench = new FakeWorkbench();
+                    addBuiltCluster(
+                            workbench,
+                            "home",
+                            Optional.of(new LastHealthCheck(
+                                    UiSamples.NOW.minus(Duration.ofHours(2)), ClusterHealth.Level.HEALTHY, 3, 3)));
+                    addBuiltCluster(
+                            workbench,
+                            "attic",
+                            Optional.of(new LastHealthCheck(
+                                    UiSamples.NOW.minus(Duration.ofMinutes(20)), ClusterHealth.Level.DEGRADED, 2, 3)));
+                    addBuiltCluster(
+                            workbench,
+                            "office",
+                            Optional.of(new LastHealthCheck(
+                                    UiSamples.NOW.minus(Duration.ofMinutes(5)), ClusterHealth.Level.DEGRADED, 3, 3)));
+                    addBuiltCluster(
+                            workbench,
+                            "cellar",
+                            Optional.of(new LastHealthCheck(UiSamples.NOW, ClusterHealth.Level.BROKEN, 0, 3)));
+                    addBuiltCluster(workbench, "garage", Optional.empty());
+                    workbench.listed.add(new StoredCluster(
+                            "barn",
+                            UiSamples.NOW.minus(Duration.ofMinutes(50)),
+                            Optional.empty(),
+                            3,
+                            Optional.empty()));
+                    workbench.journals.put(
+                            "barn", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(45))));
+                    return workbench;
+                },
+                window -> {
+                    layOut(window);
+                    assertEquals(
+                            List.of(
+                                    "Healthy, 2 h ago",
+                                    "Degraded: 2 of 3 servers vote, 20 min ago",
+                                    "Degraded, 5 min ago",
+                                    "Broken, just now",
+                                    "Built 3 days ago, not looked at since",
+                                    "Begun, not finished, 45 min ago"),
+                            window.session.view().lookupAll("#recent .h-state").stream()
+                                    .map(state -> ((Labeled) state).getText())
+                                    .toList());
+                });
+    }
+
+    private static void addBuiltCluster(FakeWorkbench workbench, String name, Optional<LastHealthCheck> healthCheck) {
+        workbench.listed.add(new StoredCluster(
+                name,
+                UiSamples.NOW.minus(Duration.ofMinutes(12)),
+                Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
+                3,
+                healthCheck));
+    }
+
+    @Test
+    void networkShowsTakenClusterName() {
+        screenshot(
+                "network-name-taken",
+                PageId.NETWORK,
+                () -> {
+                    FakeWorkbench workbench = new FakeWorkbench();
+                    workbench.saved.add(UiSamples.draft());
+                    return workbench;
+                },
+                window -> {
+                    window.session.openNew(UiSamples.draft());
+                    window.session.save();
+                    window.session.wizard().next();
+                });
+    }
+
+    @Test
+    void nodesShowsPerNodeSshOverride() {
+        screenshot(
+                "nodes-own-ssh",
+                PageId.NODES,
+                () -> {
+                    FakeWorkbench workbench = withPinnedHostKeys();
+                    workbench.practice = false;
+                    workbench.hosts.encryptedKeys.add("~/.ssh/pi");
+                    workbench.hosts.problems.put(
+                            "192.168.1.12",
+                            Problem.blocking(ProblemCode.SSH_PASSPHRASE_WRONG, Map.of("path", "~/.ssh/pi")));
+                    return workbench;
+                },
+                window -> {
+                    ClusterDraft draft = UiSamples.draft();
+                    List<ClusterDraft.Node> nodes = new ArrayList<>(draft.nodes());
+                    nodes.set(
+                            1,
+                            new ClusterDraft.Node(
+                                    "node2",
+                                    "192.168.1.12",
+                                    "",
+                                    "server",
+                                    "",
+                                    new ClusterDraft.Ssh("pi", "2222", "", "~/.ssh/pi", "password", "")));
+                    window.session.openNew(draft.withNodes(nodes));
+                    window.session.wizard().next();
+                    layOut(window);
+                    ((TableView<?>) window.session.view().lookup("#node-table"))
+                            .getSelectionModel()
+                            .select(1);
+                    ((TextField) window.session.view().lookup("#nodes-ssh-passphrase")).setText("wrong");
+                    click(window, "#test-connection");
+                });
+    }
+
+    @Test
+    void nodesShowsPassedPreflight() {
+        screenshot("nodes-fine", PageId.NODES, () -> withPreflightReport(UiSamples.passingReport()), window -> {
+            window.session.openNew(UiSamples.draft());
+            window.session.wizard().next();
+            layOut(window);
+            click(window, "#preflight-run");
+            click(window, "#preflight-figures-show");
+        });
+    }
+
+    @Test
+    void networkShowsAddressConflicts() {
+        screenshot("network-errors", PageId.NETWORK, FakeWorkbench::new, window -> {
+            window.session.openNew(UiSamples.conflictingDraft());
+            window.session.wizard().next();
+        });
+    }
+
+    @Test
+    void nodesShowsPassphraseProtectedKey() {
+        screenshot(
+                "nodes-locked-key",
+                PageId.NODES,
+                () -> {
+                    FakeWorkbench workbench = withPinnedHostKeys();
+                    workbench.practice = false;
+                    workbench.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
+                    workbench.hosts.problems.put(
+                            "192.168.1.11",
+                            Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
+                    return workbench;
+                },
+                window -> {
+                    ClusterDraft draft = UiSamples.draft();
+                    window.session.openNew(
+                            draft.withSsh(new ClusterDraft.Ssh("admin", "", "key", "~/.ssh/id_ed25519", "none", "")));
+                    window.session.wizard().next();
+                    layOut(window);
+                    click(window, "#test-connection");
+                });
+    }
+
+    @Test
+    void nodesShowsRunningPreflight() {
+        CountDownLatch never = new CountDownLatch(1);
+        FakeWorkbench workbench = withPinnedHostKeys();
+        CountDownLatch started = new CountDownLatch(1);
+        workbench.preflight = spec -> {
+            started.countDown();
+            never.await();
+            throw new AssertionError("nobody counts it down");
+        };
+        SessionFixture window =
+                Fx.get(() -> SessionFixture.withBackgroundThreads(workbench).withTheme(Theme.LIGHT));
+        Stage stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Fx.run(() -> {
+            window.session.openNew(UiSamples.draft());
+            window.session.wizard().next();
+            window.session.wizard().next();
+        });
+        Fx.await("the check has begun", () -> started.getCount() == 0);
+        Fx.await(
+                "it is said that this takes its time",
+                () -> stage.getScene().getRoot().lookupAll(".h-running").stream()
+                        .anyMatch(node ->
+                                node instanceof Labeled label && label.getText().startsWith("Looking at all nodes")));
+        Fx.run(() -> window.session.view().requestFocus());
+        Screenshots.takeInBothThemes(stage, "nodes-checking", window.session.view()::show);
+        Fx.run(() -> click(window, "#preflight-run"));
+        Fx.await(
+                "it is stopped",
+                () -> ((Labeled) stage.getScene().lookup("#next")).getText().contains("heck nodes"));
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void reviewShowsPlanningFailure() {
+        screenshot(
+                "review-failed",
+                PageId.REVIEW,
+                () -> {
+                    FakeWorkbench workbench = withPinnedHostKeys();
+                    workbench.practice = false;
+                    workbench.planProblem = Optional.of(Problem.blocking(
+                                    ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror.home.arpa/hearth"))
+                            .withDetail("Connection refused"));
+                    return workbench;
+                },
+                window -> {
+                    window.session.openNew(UiSamples.draft()
+                            .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+                    window.session.wizard().next();
+                    window.session.wizard().next();
+                    window.session.wizard().next();
+                });
+    }
+
+    @Test
+    void reviewShowsExportedPlan() {
+        screenshotReview("review-exported", window -> {
+            window.desktop.chosenPath = Optional.of(Path.of("/media/ann/stick"));
+            layOut(window);
+            click(window, "#review-save-plan");
+            layOut(window);
+            ((ScrollPane) window.session.view().lookup("#review-facts")).setVvalue(1);
+        });
+    }
+
+    @Test
+    void reviewShowsPlanAsScript() {
+        screenshotReview("review-script", window -> {
+            layOut(window);
+            click(window, "#review-show-script");
+            layOut(window);
+            ((TextField) window.session.view().lookup("#script-search")).setText("JOINS AS");
+            assertEquals(
+                    List.of("  section 'node2: joins as a server'"),
+                    ((ListView<?>) window.session.view().lookup("#script-lines"))
+                            .getSelectionModel()
+                            .getSelectedItems());
+        });
+    }
+
+    @Test
+    void networkShowsLargeSubnet() {
+        screenshot(
+                "network-large",
+                PageId.NETWORK,
+                FakeWorkbench::new,
+                window -> window.session.openNew(UiSamples.largeSubnet()));
+        screenshot("network-large-part", PageId.NETWORK, FakeWorkbench::new, window -> {
+            window.session.openNew(UiSamples.largeSubnet());
+            layOut(window);
+            SubnetMap map = (SubnetMap) window.session.view().lookup("#subnet-map");
+            map.zoom(true);
+            map.zoom(true);
+        });
+    }
+
+    @Test
+    void nodesShowsPreflightMatrix() {
+        screenshot("nodes-matrix", PageId.NODES, () -> withPreflightReport(UiSamples.reportWithFindings()), window -> {
+            window.session.openNew(UiSamples.draft());
+            window.session.wizard().next();
+            window.session.wizard().next();
+            layOut(window);
+            click(window, "#preflight-as-matrix");
+            layOut(window);
+            ((ScrollPane) window.session.view().lookup("#preflight-scroll")).setVvalue(1);
+        });
+    }
+
+    @Test
+    void nodesShowsHostImportDialog() {
+        screenshot(
+                "nodes-hosts",
+                PageId.NODES,
+                () -> {
+                    FakeWorkbench workbench = withDevicesOnLan();
+                    workbench.ssh.hosts.add(new SshHost("pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false));
+                    workbench.ssh.hosts.add(
+                            new SshHost("attic", "attic.home.arpa", "ann", "", "", "ann@gate.example.com", false));
+                    workbench.ssh.keys = Optional.of(List.of(
+                            new LocalSshSettings.AgentKey(
+                                    "ssh-ed25519", "SHA256:Zq3vJ1mJ5o0m7i2cN1pXlU0v8q1kY6m3aQ2bB9sT0hE", "ann@desk"),
+                            new LocalSshSettings.AgentKey(
+                                    "ssh-rsa", "SHA256:0b9sT0hEZq3vJ1mJ5o0m7i2cN1pXlU0v8q1kY6m3aQ2", "ann@old")));
+                    return workbench;
+                },
+                window -> {
+                    window.session.openNew(
+                            UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "agent", "", "none", "")));
+                    layOut(window);
+                    click(window, "#look");
+                    window.session.wizard().next();
+                    layOut(window);
+                    click(window, "#hosts");
+                    ((TextArea) window.session.view().lookup("#hosts-pasted"))
+                            .setText("ann@192.168.1.31\nann@192.168.1.32:2222");
+                });
+    }
+
+    @Test
+    void networkShowsScanResultsAsMapAndTable() {
+        Consumer<SessionFixture> scanned = window -> {
+            window.session.openNew(UiSamples.draft());
+            layOut(window);
+            click(window, "#look");
+        };
+        screenshot("network-looked", PageId.NETWORK, PageScreenshotsIT::withDevicesOnLan, scanned);
+        screenshot(
+                "network-table",
+                PageId.NETWORK,
+                PageScreenshotsIT::withDevicesOnLan,
+                scanned.andThen(window -> click(window, "#map-as-table")));
+        screenshot("network-router", PageId.NETWORK, PageScreenshotsIT::withDevicesOnLan, scanned.andThen(window -> {
+            @SuppressWarnings("unchecked")
+            ComboBox<Object> router = (ComboBox<Object>) window.session.view().lookup("#router");
+            router.getSelectionModel().select(4);
+            window.session
+                    .draft()
+                    .occupancyProperty()
+                    .set(window.session.draft().occupancyProperty().get().merge(UiSamples.leases()));
+            layOut(window);
+            ((ScrollPane) window.session.view().lookup("#network-scroll")).setVvalue(1);
+        }));
+    }
+
+    private static FakeWorkbench withDevicesOnLan() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.networkScanner = (targets, nodes, progress) -> UiSamples.occupancy();
+        return workbench;
+    }
+
+    @Test
+    void nodesShowsPreflightFindings() {
+        screenshot(
+                "nodes-findings",
+                PageId.NODES,
+                () -> {
+                    FakeWorkbench workbench = withPreflightReport(UiSamples.reportWithFindings());
+                    workbench.hosts.problems.put(
+                            "192.168.1.11",
+                            Problem.blocking(ProblemCode.SSH_REFUSED, Map.of("host", "192.168.1.11", "port", "22")));
+                    return workbench;
+                },
+                window -> {
+                    window.session.openNew(UiSamples.draft());
+                    window.session.wizard().next();
+                    window.session.wizard().next();
+                    layOut(window);
+                    click(window, "#test-connection");
+                });
+    }
+
+    @Test
+    void reviewShowsInterruptedBuild() {
+        screenshot(
+                "review-continued",
+                PageId.REVIEW,
+                () -> {
+                    FakeWorkbench workbench = withoutPasswords(Optional.empty());
+                    workbench.journals.put(
+                            "home", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(9))));
+                    return workbench;
+                },
+                window -> {
+                    layOut(window);
+                    click(window, "#open-home");
+                });
+    }
+
+    @Test
+    void clusterReopensWithoutPasswords() {
+        screenshot(
+                "cluster-reopened",
+                PageId.CLUSTER,
+                () -> withoutPasswords(Optional.of(UiSamples.NOW.minus(Duration.ofDays(3)))),
+                window -> {
+                    layOut(window);
+                    click(window, "#open-home");
+                    assertEquals(
+                            List.of(),
+                            window.session.wizard().currentPage().problems().getValue());
+                    assertEquals(
+                            PageStatus.ASKED,
+                            window.session.wizard().stateOf(PageId.RECOVERY).get());
+                });
+    }
+
+    private static FakeWorkbench withoutPasswords(Optional<java.time.Instant> built) {
+        FakeWorkbench workbench = withPinnedHostKeys();
+        workbench.practice = false;
+        workbench.saved.add(UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
+        workbench.listed.add(
+                new StoredCluster("home", UiSamples.NOW.minus(Duration.ofMinutes(12)), built, 3, Optional.empty()));
+        workbench.accessProblem = Optional.of(
+                Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin")));
+        return workbench;
+    }
+
+    @Test
+    void clusterShowsSuggestedReplicaIncreases() {
+        screenshot(
+                "cluster-copies",
+                PageId.CLUSTER,
+                () -> {
+                    FakeWorkbench workbench = withPinnedHostKeys();
+                    workbench.practice = false;
+                    workbench.saved.add(UiSamples.draft()
+                            .withPlatform(ClusterDraft.Platform.empty()
+                                    .withGit(new ClusterDraft.Git("ssh", "git@github.com:ann/home.git", "", "", ""))));
+                    workbench.listed.add(new StoredCluster(
+                            "home",
+                            UiSamples.NOW.minus(Duration.ofMinutes(12)),
+                            Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
+                            3,
+                            Optional.empty()));
+                    workbench.replicaIncreases = List.of(
+                            new ReplicaIncrease(
+                                    ReplicaIncrease.Target.POSTGRES,
+                                    List.of(new ReplicaIncrease.LineEdit(
+                                            "apps/blog/db.yaml", 5, "  instances: 2", "  instances: 3"))),
+                            new ReplicaIncrease(
+                                    ReplicaIncrease.Target.VOLUMES,
+                                    List.of(new ReplicaIncrease.LineEdit(
+                                            "apps/manifests/longhorn.yaml",
+                                            19,
+                                            "defaultReplicaCount: 2",
+                                            "defaultReplicaCount: 3"))),
+                            new ReplicaIncrease(ReplicaIncrease.Target.ARGOCD, List.of()));
+                    workbench.journals.put(
+                            "home",
+                            List.of(new JournalEntry(
+                                    1,
+                                    UiSamples.NOW,
+                                    new RunEvent.RunStarted(
+                                            "",
+                                            RunEvent.Mode.APPLY,
+                                            List.of(
+                                                    StepId.of("node1/connect"),
+                                                    StepId.of("cluster/vip"),
+                                                    StepId.of("cluster/verify"))))));
+                    return workbench;
+                },
+                window -> {
+                    layOut(window);
+                    click(window, "#open-home");
+                });
+    }
+
+    private static FakeWorkbench withPreflightReport(Preflight.Report report) {
+        FakeWorkbench workbench = withPinnedHostKeys();
+        workbench.preflight = spec -> report;
+        return workbench;
+    }
+
+    private static FakeWorkbench withPinnedHostKeys() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        workbench.practice = true;
+        return workbench;
+    }
+
+    /** Applies CSS and layout, so that the page's controls can be looked up by id. */
+    private static void layOut(SessionFixture window) {
+        window.session.view().applyCss();
+        window.session.view().layout();
+    }
+
+    private static void click(SessionFixture window, String selector) {
+        ((ButtonBase) window.session.view().lookup(selector)).fire();
+    }
+
+    /** Takes a screenshot of the Review page for a control-plane-only plan, after its dry run. */
+    private static void screenshotReview(String name, Consumer<SessionFixture> prepare) {
+        screenshot(
+                name,
+                PageId.REVIEW,
+                () -> {
+                    FakeWorkbench workbench = withPinnedHostKeys();
+                    workbench.practice = false;
+                    return workbench;
+                },
+                window -> {
+                    window.session.openNew(UiSamples.draft()
+                            .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+                    window.session.wizard().next();
+                    window.session.wizard().next();
+                    window.session.wizard().next();
+                    prepare.accept(window);
+                });
+    }
+
+    private static void screenshot(
+            String name, PageId page, Supplier<FakeWorkbench> workbench, Consumer<SessionFixture> prepare) {
+        SessionFixture.screenshot(
+                name,
+                page,
+                workbench.get(),
+                prepare.andThen(window -> window.session.view().requestFocus()));
+    }
+}

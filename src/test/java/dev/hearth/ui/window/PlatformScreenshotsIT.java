@@ -1,0 +1,459 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraft.Certificates;
+import dev.hearth.domain.cluster.ClusterDraft.Git;
+import dev.hearth.domain.cluster.ClusterDraft.Platform;
+import dev.hearth.domain.cluster.ClusterDraft.Rfc2136;
+import dev.hearth.domain.cluster.ClusterDraft.Route53;
+import dev.hearth.domain.cluster.ClusterDraft.Service;
+import dev.hearth.domain.cluster.SecretRetentionPolicy;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.RetryHint;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.DnsApi.DnsZone;
+import dev.hearth.port.DnsCredentialTester.Result;
+import dev.hearth.port.DnsCredentialTester.ServerPropagation;
+import dev.hearth.port.DnsLookup.NameServer;
+import dev.hearth.ui.testing.FakeKeychain;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.TextInputControl;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Takes screenshots of the platform pages in each state: initial, filled in, busy, succeeded and failed. */
+@ExtendWith(HeadlessToolkit.class)
+class PlatformScreenshotsIT {
+    private static final NameServer FIRST = new NameServer("ns-1.awsdns-01.org", Ipv4.of("192.0.2.1"));
+    private static final NameServer SECOND = new NameServer("ns-2.awsdns-02.net", Ipv4.of("192.0.2.2"));
+    private static final Route53 AWS = new Route53("AKIAIOSFODNN7EXAMPLE", "", "");
+    private static final Git SSH = new Git("ssh", "git@github.com:ann/home.git", "", "", "");
+    private static final Certificates ROUTE53 =
+            new Certificates("home.example.com", "ann@example.com", "route53", AWS, Rfc2136.empty());
+
+    @Test
+    void certificatesShowsDefaults() {
+        screenshot(
+                "certificates-empty",
+                PageId.CERTIFICATES,
+                Platform.empty(),
+                workbench -> {},
+                window -> assertEquals(
+                        "home.arpa",
+                        ((TextInputControl) window.session.view().lookup("#certificates-domain")).getPromptText()));
+    }
+
+    @Test
+    void certificatesShowsControlPlaneOnlyScope() {
+        screenshot(
+                "certificates-left-out",
+                PageId.CERTIFICATES,
+                Platform.empty().withScope("control-plane"),
+                workbench -> {},
+                window -> {});
+    }
+
+    @Test
+    void certificatesShowsCompletedForm() {
+        Certificates rfc2136 = new Certificates(
+                "home.example.com", "", "rfc2136", Route53.empty(), new Rfc2136("ns1.example.com", "hearth", ""));
+        screenshot(
+                "certificates-filled",
+                PageId.CERTIFICATES,
+                Platform.empty()
+                        .withCertificates(rfc2136)
+                        .withServices(List.of(
+                                new Service("nas", "192.168.1.5", "5001", "https"),
+                                new Service("printer", "192.168.1.6", "80", ""))),
+                workbench -> {},
+                window -> type(window, "#certificates-credential", "c2VjcmV0"));
+    }
+
+    @Test
+    void certificatesShowsRunningDnsTest() {
+        screenshot(
+                "certificates-rehearsing",
+                PageId.CERTIFICATES,
+                Platform.empty().withCertificates(ROUTE53),
+                workbench -> workbench.dnsCredentialTests = (rehearsal, watcher) -> {
+                    watcher.onPoll(
+                            List.of(
+                                    new ServerPropagation(FIRST, Duration.ofMillis(3200)),
+                                    new ServerPropagation(SECOND, null)),
+                            Duration.ofSeconds(4));
+                    throw new InterruptedException("it goes on for as long as the picture is taken");
+                },
+                window -> {
+                    testDnsCredentials(window);
+                    // Clear the interrupt flag, which the page has set as if this were its own worker thread.
+                    Thread.interrupted();
+                    assertNull(window.session.view().lookup("#rehearsal-result .h-running"), "nobody has waited yet");
+                    window.readyForScreenshot =
+                            () -> window.session.view().lookup("#rehearsal-result .h-running") != null;
+                });
+    }
+
+    @Test
+    void certificatesShowsSuccessfulDnsTest() {
+        screenshot(
+                "certificates-rehearsed",
+                PageId.CERTIFICATES,
+                Platform.empty().withCertificates(ROUTE53),
+                workbench -> workbench.dnsCredentialTests = (rehearsal, watcher) -> new Result(
+                        new DnsZone("Z1", "example.com"),
+                        List.of(
+                                new ServerPropagation(FIRST, Duration.ofMillis(3200)),
+                                new ServerPropagation(SECOND, Duration.ofMillis(5100))),
+                        0,
+                        null,
+                        true),
+                PlatformScreenshotsIT::testDnsCredentials);
+    }
+
+    @Test
+    void certificatesShowsFailedDnsTest() {
+        screenshot(
+                "certificates-failed",
+                PageId.CERTIFICATES,
+                Platform.empty().withCertificates(ROUTE53),
+                workbench -> workbench.dnsCredentialTests = (rehearsal, watcher) -> {
+                    throw Problem.blocking(
+                                    ProblemCode.DNS_CREDENTIAL_FORBIDDEN,
+                                    Map.of(
+                                            "provider",
+                                            "Amazon Route 53",
+                                            "permission",
+                                            "route53:ChangeResourceRecordSets",
+                                            "page",
+                                            "https://console.aws.amazon.com/iam/home#/users"))
+                            .asException();
+                },
+                PlatformScreenshotsIT::testDnsCredentials);
+    }
+
+    @Test
+    void reviewShowsUncheckedNodes() {
+        screenshot(
+                "review-unchecked",
+                PageId.REVIEW,
+                Platform.empty().withScope("control-plane"),
+                workbench -> {},
+                window -> {
+                    window.session
+                            .draft()
+                            .edit(draft -> draft.withNodes(draft.nodes().subList(0, 2)));
+                    window.session.wizard().goToReached(PageId.NODES);
+                    window.session.wizard().goToReached(PageId.REVIEW);
+                    window.readyForScreenshot = () -> window.session.view().lookupAll(".h-muted").stream()
+                            .anyMatch(label -> label instanceof Labeled labeled
+                                    && labeled.getText().startsWith("14 changes"));
+                });
+    }
+
+    @Test
+    void gitShowsNoRepository() {
+        screenshot(
+                "git-empty",
+                PageId.GIT,
+                Platform.empty(),
+                workbench -> {},
+                window ->
+                        assertFalse(window.session.view().lookup("#git-writes").isVisible()));
+    }
+
+    @Test
+    void gitShowsDeployKey() {
+        screenshot(
+                "git-filled",
+                PageId.GIT,
+                Platform.empty().withGit(SSH),
+                workbench -> {},
+                window -> click(window, "#deploy-key-show"));
+    }
+
+    @Test
+    void gitPromptsForUnknownHostKey() {
+        screenshot("git-host-key", PageId.GIT, Platform.empty().withGit(SSH), workbench -> {}, window -> {
+            click(window, "#git-test");
+            window.readyForScreenshot = () -> window.session.view().lookup("#git-test-result .h-running") != null;
+        });
+    }
+
+    @Test
+    void gitShowsRepositoryWithUnrelatedContent() {
+        screenshot(
+                "git-foreign",
+                PageId.GIT,
+                Platform.empty().withGit(SSH),
+                workbench -> {
+                    workbench.hosts.pinned.add("github.com");
+                    workbench.git.heads.putAll(Map.of(
+                            "main",
+                            "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213",
+                            "dev",
+                            "99887766554433221100ffeeddccbbaa99887766"));
+                    workbench.git.files.putAll(
+                            Map.of("src/Main.java", "", "pom.xml", "", "README.md", "", ".gitignore", ""));
+                },
+                window -> {
+                    click(window, "#git-test");
+                    assertTrue(window.session.view().lookupAll("#git-test-result .label").stream()
+                            .anyMatch(label -> ((Labeled) label).getText().equals("Branches there: dev, main")));
+                });
+    }
+
+    @Test
+    void gitOffersSeparateBranchInUnrelatedRepository() {
+        screenshot(
+                "git-own-branch",
+                PageId.GIT,
+                Platform.empty().withGit(SSH),
+                workbench -> {
+                    workbench.hosts.pinned.add("github.com");
+                    workbench.git.heads.putAll(Map.of("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213"));
+                    workbench.git.files.put("src/Main.java", "");
+                },
+                window -> {
+                    click(window, "#git-test");
+                    click(window, "#git-choice-branch");
+                });
+    }
+
+    @Test
+    void gitShowsSuccessfulTest() {
+        screenshot(
+                "git-tested",
+                PageId.GIT,
+                Platform.empty().withGit(SSH),
+                workbench -> workbench.hosts.pinned.add("github.com"),
+                window -> click(window, "#git-test"));
+    }
+
+    @Test
+    void gitShowsChangedHostKey() {
+        screenshot(
+                "git-host-key-changed",
+                PageId.GIT,
+                Platform.empty().withGit(SSH),
+                workbench -> {
+                    workbench.hosts.pinned.add("github.com");
+                    workbench.git.problem = Optional.of(Problem.blocking(
+                                    ProblemCode.GIT_HOST_KEY_CHANGED,
+                                    Map.of(
+                                            "host",
+                                            "github.com",
+                                            "pinned",
+                                            "SHA256:+DiY3wvvV6TuJJhbpZisF/zLDA0zPMSvHdkr4UvCOqU",
+                                            "found",
+                                            "SHA256:2bX1kq8Rr5v0eJfM3nQy7wZc9dT4sG6hLpAaUuIiOo0"))
+                            .withRetry(RetryHint.NEVER));
+                },
+                window -> click(window, "#git-test"));
+    }
+
+    @Test
+    void gitShowsRejectedDeployKey() {
+        screenshot(
+                "git-refused-key",
+                PageId.GIT,
+                Platform.empty().withGit(SSH),
+                workbench -> {
+                    workbench.hosts.pinned.add("github.com");
+                    workbench.git.problem = Optional.of(Problem.blocking(
+                                    ProblemCode.GIT_REFUSED,
+                                    Map.of("host", "github.com", "url", SSH.location(), "credential", "the deploy key"))
+                            .withDetail("Permission denied (publickey)."));
+                },
+                window -> click(window, "#git-test"));
+    }
+
+    @Test
+    void gitShowsLocalFolder() {
+        screenshot(
+                "git-folder",
+                PageId.GIT,
+                Platform.empty().withGit(new Git("folder", "~/home-cluster", "", "", "")),
+                workbench -> {},
+                window -> assertTrue(window.session.view().lookup("#git-writes").isVisible()));
+    }
+
+    @Test
+    void gitShowsRejectedToken() {
+        Git https = new Git("https", "https://git.example.com/ann/home.git", "", "", "");
+        screenshot(
+                "git-failed",
+                PageId.GIT,
+                Platform.empty().withGit(https),
+                workbench -> workbench.git.problem = Optional.of(Problem.blocking(
+                        ProblemCode.GIT_REFUSED,
+                        Map.of(
+                                "host",
+                                "git.example.com",
+                                "url",
+                                "https://git.example.com/ann/home.git",
+                                "credential",
+                                "the token of git"))),
+                window -> {
+                    type(window, "#git-token", "secret");
+                    click(window, "#git-test");
+                });
+    }
+
+    @Test
+    void recoveryShowsEmptyForm() {
+        screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), workbench -> {}, window -> {});
+    }
+
+    @Test
+    void recoveryShowsWeakAndMismatchedPassphrase() {
+        screenshot(
+                "recovery-weak",
+                PageId.RECOVERY,
+                Platform.empty().withRecovery(new ClusterDraft.Recovery("", "", "/mnt/stick/old.kit.age")),
+                workbench -> workbench.recoveryKits.passphrases.put(Path.of("/mnt/stick/old.kit.age"), "x"),
+                window -> {
+                    type(window, "#recovery-passphrase", "hearth123");
+                    type(window, "#recovery-repeat", "hearth12");
+                    window.session.wizard().next();
+                });
+    }
+
+    @Test
+    void recoveryShowsCompletedForm() {
+        screenshot(
+                "recovery-filled",
+                PageId.RECOVERY,
+                Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
+                workbench -> {},
+                window -> {
+                    type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
+                    type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
+                });
+    }
+
+    @Test
+    void recoveryShowsExistingKit() {
+        screenshot(
+                "recovery-there",
+                PageId.RECOVERY,
+                Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
+                workbench -> workbench.recoveryKits.passphrases.put(
+                        Path.of("~/hearth-home.kit.age"), "lantern-orbit-mussel-thirteen"),
+                window -> {
+                    type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
+                    type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
+                    window.session.view().lookup("#recovery-passphrase").requestFocus();
+                });
+    }
+
+    @Test
+    void recoveryShowsExistingKitWithDifferentPassphrase() {
+        screenshot(
+                "recovery-locked",
+                PageId.RECOVERY,
+                Platform.empty()
+                        .withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "/mnt/stick/old.kit.age")),
+                workbench -> workbench.recoveryKits.passphrases.put(Path.of("~/hearth-home.kit.age"), "forgotten"),
+                window -> {
+                    type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
+                    type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
+                    type(window, "#recovery-restore-passphrase", "older");
+                    window.session.view().lookup("#recovery-restore-passphrase").requestFocus();
+                    window.session.view().lookup("#recovery-passphrase").requestFocus();
+                    assertTrue(
+                            window.session.view().lookup("#recovery-there").isVisible(),
+                            "the way out is said where the passphrase is wrong");
+                });
+    }
+
+    @Test
+    void reviewShowsFullPlatform() {
+        Platform platform = Platform.empty()
+                .withCertificates(ROUTE53)
+                .withGit(new Git("ssh", SSH.location(), "hearth/home", "", ""))
+                .withHighAvailability("yes")
+                .withServices(List.of(new Service("nas", "192.168.1.5", "5001", "https")));
+        FakeKeychain keychain = new FakeKeychain();
+        keychain.entries.put(
+                "home",
+                SecretRetentionPolicy.selectForStorage(
+                        Map.of(
+                                SecretRef.dnsCredential(),
+                                Secret.of("secret"),
+                                SecretRef.recoveryPassphrase(),
+                                Secret.of("lantern-orbit-mussel-thirteen")),
+                        UiSamples.draft().withPlatform(platform)));
+        screenshot(
+                "review-platform",
+                PageId.REVIEW,
+                platform,
+                workbench -> {
+                    workbench.keychain = keychain;
+                    workbench.hosts.pinned.add("github.com");
+                },
+                window -> {});
+    }
+
+    private static void testDnsCredentials(SessionFixture window) {
+        type(window, "#certificates-credential", "secret");
+        click(window, "#rehearse");
+    }
+
+    private static void click(SessionFixture window, String selector) {
+        ((ButtonBase) window.session.view().lookup(selector)).fire();
+    }
+
+    private static void type(SessionFixture window, String selector, String text) {
+        ((TextInputControl) window.session.view().lookup(selector)).setText(text);
+    }
+
+    private static void screenshot(
+            String name,
+            PageId page,
+            Platform platform,
+            Consumer<FakeWorkbench> setUp,
+            Consumer<SessionFixture> prepare) {
+        FakeWorkbench workbench = new FakeWorkbench();
+        setUp.accept(workbench);
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        workbench.practice = true;
+        SessionFixture.screenshot(name, page, workbench, window -> {
+            window.session.openNew(UiSamples.draft().withPlatform(platform));
+            for (int i = 0;
+                    i < PageId.values().length
+                            && window.session.wizard().currentProperty().get() != page;
+                    i++) {
+                window.session.view().applyCss();
+                window.session.view().layout();
+                window.session.wizard().next();
+            }
+            window.session.view().applyCss();
+            window.session.view().layout();
+            prepare.accept(window);
+            if (window.session.view().lookup("#host-key-dialog") == null) {
+                window.session.view().requestFocus();
+            }
+        });
+    }
+}

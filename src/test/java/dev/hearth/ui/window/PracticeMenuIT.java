@@ -1,0 +1,244 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.i18n.Texts;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.support.memory.InMemoryPreferencesStore;
+import dev.hearth.ui.Workbench;
+import dev.hearth.ui.testing.AppFixture;
+import dev.hearth.ui.testing.ClippingCheck;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageId;
+import dev.hearth.ui.wizard.WizardViewModel;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckMenuItem;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.stage.Window;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class PracticeMenuIT {
+    private static final Texts TEXTS = Texts.forLocale(Locale.ENGLISH);
+
+    @Test
+    void keepsRealDraftDuringPractice() {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            WizardSession realSession = app.window().session();
+            Fx.run(() -> {
+                realSession.openNew(UiSamples.draft());
+                realSession.wizard().navigateTo(PageId.NODES);
+                realSession.draft().edit(draft -> draft.withName("unsaved"));
+                app.window().startPractice();
+                // Pressing twice must create only one homelab.
+                app.window().startPractice();
+            });
+            Fx.await("practice is open", () -> app.window().session() != realSession);
+            WizardSession first = app.window().session();
+            choose(app, "practice-anew");
+            Fx.await("another homelab is open", () -> app.window().session() != first);
+            assertEquals("practice", app.window().session().draft().get().name());
+            choose(app, "practice-leave");
+            assertSame(realSession, app.window().session());
+            assertEquals("unsaved", realSession.draft().get().name());
+            assertEquals(PageId.NODES, realSession.wizard().currentProperty().get());
+            assertEquals(null, Fx.get(() -> app.scene().lookup("#practice")), "home is no practice");
+        }
+    }
+
+    @Test
+    void badgeShowsNumberOfActiveFaults() {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            app.startPractice();
+            assertEquals("Practice", badgeText(app));
+            choose(app, "mishap-vip-taken");
+            assertEquals("Practice: 1 thing goes wrong", badgeText(app));
+            app.screenshot("practice-story");
+            choose(app, "mishap-slow-join");
+            assertEquals("Practice: 2 things go wrong", badgeText(app));
+        }
+    }
+
+    private static String badgeText(AppFixture app) {
+        return Fx.get(() -> app.scene().lookup("#practice").getAccessibleText());
+    }
+
+    @Test
+    void guideTextFitsSmallestWindow() {
+        Texts german = Texts.forLocale(Locale.GERMAN);
+        try (AppFixture app = new AppFixture(new FakeWorkbench(), new InMemoryPreferencesStore(), german)) {
+            app.startPractice();
+            WizardViewModel wizard = app.window().session().wizard();
+            // Every step then shows a summary line.
+            Fx.run(() -> wizard.reopen(wizard.pageIds(), PageId.NETWORK));
+            app.resize(AppFixture.SMALL_WIDTH, AppFixture.SMALL_HEIGHT);
+            choose(app, "mishap-vip-taken");
+            for (SimulatedFault fault : SimulatedFault.values()) {
+                String faultKey =
+                        "mishap." + fault.name().toLowerCase(Locale.ROOT).replace('_', '-');
+                Fx.run(() -> ((Labeled) app.find("story-text"))
+                        .setText(german.get(
+                                "story.chosen",
+                                Map.of("mishap", german.get(faultKey), "next", german.get(faultKey + ".next")))));
+                Screenshots.settle(app.stage());
+                assertEquals(
+                        List.of(),
+                        Fx.get(() -> ClippingCheck.findClipped(app.scene().getRoot())),
+                        faultKey);
+            }
+        }
+    }
+
+    @Test
+    void dnsCredentialFaultFillsInCredential() {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            app.startPractice();
+            choose(app, "mishap-dns-key-read-only");
+            assertEquals(
+                    PageId.CERTIFICATES,
+                    app.window().session().wizard().currentProperty().get());
+            assertEquals(
+                    List.of(),
+                    Fx.get(() -> app.window()
+                            .session()
+                            .wizard()
+                            .currentPage()
+                            .problems()
+                            .getValue()),
+                    "nothing is left to be entered");
+            assertEquals(
+                    "The DNS credential may look but not change. Rehearse the practice key on DNS & certificates.",
+                    guideText(app));
+            fire(app, "rehearse");
+            awaitGuideNamesProblem(app, "The credential lacks a permission at Amazon Route 53");
+            fire(app, "story-mend");
+            assertEquals(TEXTS.get("story.mended"), guideText(app));
+        }
+    }
+
+    @Test
+    void acmeRateLimitFaultIsHitDuringBuild() throws Exception {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            app.startPractice();
+            choose(app, "mishap-acme-rate-limit");
+            Workbench.PreparedPlan prepared = app.plan();
+            Fx.run(() -> app.window().session().startRun(prepared));
+            awaitGuideNamesProblem(
+                    app, "The certificate authority gives no more certificates for home.example.com now");
+            fire(app, "story-mend");
+            assertEquals(TEXTS.get("story.mended"), guideText(app));
+        }
+    }
+
+    @Test
+    void gitHostKeyFaultConfiguresRepository() {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            app.startPractice();
+            choose(app, "mishap-git-host-key-changed");
+            assertEquals(
+                    PageId.GIT,
+                    app.window().session().wizard().currentProperty().get());
+            fire(app, "git-test");
+            Fx.await("it is asked about", () -> app.scene().lookup("#host-key-refuse") != null);
+            fire(app, "host-key-refuse");
+            awaitGuideNamesProblem(app, "The Git host shows another key than before");
+        }
+    }
+
+    /**
+     * Waits until the guide names a problem.
+     *
+     * @param title the problem title, with its placeholders filled in
+     */
+    private static void awaitGuideNamesProblem(AppFixture app, String title) {
+        Fx.await(
+                "Hearth says: " + title,
+                () -> guideText(app).equals(TEXTS.get("story.named", Map.of("problem", title))));
+    }
+
+    private static String guideText(AppFixture app) {
+        return ((Labeled) app.find("story-text")).getText();
+    }
+
+    private static void fire(AppFixture app, String id) {
+        Fx.run(() -> ((Button) app.find(id)).fire());
+    }
+
+    @Test
+    void leavingPracticeCancelsRun() throws Exception {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            WizardSession realSession = app.window().session();
+            app.startPractice();
+            WizardSession practiceSession = app.window().session();
+            app.clock.pauseIn("node2/join-server", 3);
+            Workbench.PreparedPlan prepared = app.plan();
+            Fx.run(() -> practiceSession.startRun(prepared));
+            Fx.await("the second server joins", app.clock::isPausedAndIdle);
+            choose(app, "practice-leave");
+            Fx.await("home is shown", () -> app.window().session() == realSession);
+            assertTrue(Fx.get(() -> practiceSession.mayClose(app.stage(), () -> {})), "its run has ended");
+        }
+    }
+
+    @Test
+    void closesWindowDuringPracticeRunWithoutConfirmation() throws Exception {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            app.startPractice();
+            assertEquals(null, Fx.get(() -> app.scene().lookup("#saved")), "nothing of it is kept");
+            app.clock.pauseIn("node2/join-server", 3);
+            Workbench.PreparedPlan prepared = app.plan();
+            Fx.run(() -> app.window().session().startRun(prepared));
+            Fx.await("the second server joins", app.clock::isPausedAndIdle);
+            List<String> closed = new CopyOnWriteArrayList<>();
+            assertFalse(
+                    Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("closed"))), "its run ends first");
+            assertEquals(
+                    1,
+                    Fx.get(() -> Window.getWindows().stream()
+                            .filter(Window::isShowing)
+                            .count()),
+                    "there is nothing to lose");
+            Fx.await("the run has ended", () -> closed.equals(List.of("closed")));
+        }
+    }
+
+    private static void choose(AppFixture app, String id) {
+        Fx.run(() -> items(((MenuButton) app.scene().lookup("#practice")).getItems().stream())
+                .filter(item -> id.equals(item.getId()))
+                .findFirst()
+                .ifPresentOrElse(PracticeMenuIT::press, () -> {
+                    throw new AssertionError("no " + id);
+                }));
+    }
+
+    private static void press(MenuItem item) {
+        if (item instanceof CheckMenuItem checkItem) {
+            checkItem.setSelected(!checkItem.isSelected());
+        } else {
+            item.fire();
+        }
+    }
+
+    private static Stream<MenuItem> items(Stream<MenuItem> items) {
+        return items.flatMap(item -> item instanceof Menu menu
+                ? Stream.concat(Stream.of(item), items(menu.getItems().stream()))
+                : Stream.of(item));
+    }
+}

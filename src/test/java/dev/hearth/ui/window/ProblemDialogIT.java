@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.AppFixture;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class ProblemDialogIT {
+    private static Problem fault(String code) {
+        return Problem.blocking(
+                ProblemCode.HEARTH_FAULT,
+                Map.of(
+                        "fault",
+                        code,
+                        "found",
+                        "IllegalStateException: the table is not there",
+                        "path",
+                        "/home/robin/.local/state/hearth/faults/fault-" + code + ".txt"));
+    }
+
+    @Test
+    void showsInternalErrorOnceAndContinues() {
+        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+            app.keyboard.tabTo("welcome-open-file");
+            Fx.run(() -> app.window().showProblem(fault("7QK2-M0ZD")));
+            Fx.run(() -> app.window().showProblem(fault("0000-0000")));
+            assertEquals("problem-go-on", app.keyboard.focusedId());
+            assertEquals(
+                    List.of(),
+                    Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
+            app.screenshot("fault");
+            app.keyboard.tabTo("problem-folder").press(KeyCode.SPACE);
+            assertEquals(List.of("/home/robin/.local/state/hearth/faults"), app.desktop.browsed);
+            app.keyboard.tabTo("problem-go-on").press(KeyCode.SPACE);
+            assertNull(Fx.get(() -> app.scene().lookup("#problem-dialog")), "one dialog for two faults");
+            assertEquals("welcome-open-file", app.keyboard.focusedId());
+        }
+    }
+
+    @Test
+    void showsSaveErrorOnlyWhileUnsaved() {
+        FakeWorkbench fullDisk = new FakeWorkbench();
+        fullDisk.storeProblem = Optional.of(Problem.blocking(
+                        ProblemCode.STORE_UNWRITABLE,
+                        Map.of("path", "/home/robin/.local/share/hearth/clusters/home/draft.yaml"))
+                .withDetail("No space left on device"));
+        try (AppFixture app = new AppFixture(fullDisk)) {
+            app.keyboard
+                    .tabTo("welcome-new")
+                    .press(KeyCode.SPACE)
+                    .tabTo("network-subnet")
+                    .replaceText("192.168.7.0/24");
+            Fx.await("that it is not saved", () -> app.scene().lookup("#unsaved") != null);
+            // Tab scrolls to the focused control using the positions from the last layout.
+            Screenshots.settle(app.stage());
+            app.keyboard.tabTo("unsaved").press(KeyCode.SPACE);
+            app.screenshot("unsaved");
+            app.keyboard.tabTo("problem-go-on").press(KeyCode.SPACE);
+            assertNull(Fx.get(() -> app.scene().lookup("#problem-dialog")));
+            assertCloseIsGuarded(app);
+            assertEquals(
+                    "192.168.7.0/24",
+                    fullDisk.written.values().iterator().next().network().subnet());
+            fullDisk.storeProblem = Optional.empty();
+            Fx.run(() -> app.window().session().save());
+            assertNull(Fx.get(() -> app.scene().lookup("#unsaved")));
+            assertTrue(Fx.get(() -> app.window().mayClose(app.stage(), () -> {})), "all is saved");
+        }
+    }
+
+    /** Closing the window prompts the user. Escape loses nothing, and the draft can be saved elsewhere. */
+    private static void assertCloseIsGuarded(AppFixture app) {
+        List<String> closed = new CopyOnWriteArrayList<>();
+        assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("once"))));
+        Fx.await("it is asked", () -> app.scene().lookup("#unsaved-dialog") != null);
+        assertEquals("unsaved-again", app.keyboard.focusedId());
+        assertEquals(
+                List.of(),
+                Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
+        app.screenshot("closing-unsaved");
+        app.keyboard.press(KeyCode.ESCAPE);
+        assertNull(Fx.get(() -> app.scene().lookup("#unsaved-dialog")));
+        assertEquals(List.of(), closed);
+
+        assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("again"))));
+        Fx.await("it is asked again", () -> app.scene().lookup("#unsaved-dialog") != null);
+        app.desktop.chosenPath = Optional.of(Path.of("/media/robin/stick"));
+        app.keyboard.tabTo("unsaved-elsewhere").press(KeyCode.SPACE);
+        Fx.await("the window closes", () -> closed.equals(List.of("again")));
+    }
+}

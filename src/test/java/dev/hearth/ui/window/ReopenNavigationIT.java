@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.port.ClusterStore.StoredCluster;
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.testing.SessionFixture;
+import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.wizard.PageId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Labeled;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.stage.Stage;
+import javafx.stage.Window;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Checks that a reopened cluster leads to the page that needs input, and to the exact field for a missing password. */
+@ExtendWith(HeadlessToolkit.class)
+class ReopenNavigationIT {
+    @Test
+    void missingSecretButtonFocusesPassphraseField() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        workbench.accessProblem =
+                Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
+        workbench.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
+        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        Stage stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        click(stage, "#open-home");
+        click(stage, "#cluster-asked-nodes");
+        assertEquals(
+                "ssh-passphrase", Fx.get(() -> stage.getScene().getFocusOwner().getId()));
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void reopensDraftOnNodesPage() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        Stage stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        click(stage, "#open-attic");
+        assertEquals(PageId.NODES, window.session.wizard().currentProperty().get());
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void doesNotOpenAnotherDraftWhileChangesCannotBeSaved() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        ClusterDraft typed = UiSamples.draft().withAccepted(Set.of("node1/res.mem"));
+        Fx.run(() -> {
+            WizardSession session = SessionFixture.create(workbench).session;
+            session.openNew(UiSamples.draft());
+            session.wizard().navigateTo(PageId.WELCOME);
+            session.draft().set(typed);
+            workbench.storeProblem =
+                    Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
+            session.openNew(UiSamples.draft().withName("cabin"));
+            assertEquals(typed, session.draft().get());
+            assertEquals(PageId.WELCOME, session.wizard().currentProperty().get());
+            assertEquals(
+                    List.of(ProblemCode.STORE_UNWRITABLE),
+                    session.wizard().visibleProblems().stream()
+                            .map(Problem::code)
+                            .toList());
+            workbench.storeProblem = Optional.empty();
+            session.openNew(UiSamples.draft().withName("cabin"));
+            assertEquals("cabin", session.draft().get().name());
+            assertTrue(workbench.saved.contains(typed));
+            assertEquals(
+                    List.of(), session.wizard().page(PageId.WELCOME).problems().getValue());
+        });
+    }
+
+    @Test
+    void reopensInterruptedBuildOnReviewWithLinkToMissingSecret() {
+        FakeWorkbench workbench = new FakeWorkbench();
+        workbench.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
+        workbench.journals.put("attic", UiSamples.interruptedRun(UiSamples.NOW));
+        workbench.accessProblem =
+                Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
+        workbench.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
+        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        Stage stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        click(stage, "#open-attic");
+        assertEquals(PageId.REVIEW, window.session.wizard().currentProperty().get());
+        assertEquals("C_ontinue", ((Labeled) stage.getScene().lookup("#next")).getText());
+        for (String button : List.of("#review-go-nodes", "#next")) {
+            click(stage, button);
+            assertEquals(PageId.NODES, window.session.wizard().currentProperty().get());
+            assertEquals(
+                    "ssh-passphrase",
+                    Fx.get(() -> stage.getScene().getFocusOwner().getId()));
+            click(stage, "#step-review");
+        }
+        workbench.accessProblem = Optional.empty();
+        click(stage, "#review-again");
+        assertEquals("C_ontinue: 19 changes left", ((Labeled) stage.getScene().lookup("#next")).getText());
+        Fx.run(stage::close);
+    }
+
+    @Test
+    void problemCountOpensListWhoseItemsFocusTheirFields() {
+        SessionFixture window = Fx.get(() -> SessionFixture.create(new FakeWorkbench()));
+        Stage stage = Fx.get(
+                () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
+        Fx.run(() -> window.session.openNew(UiSamples.conflictingDraft()));
+        MenuButton count = Fx.get(() -> (MenuButton) stage.getScene().lookup("#problem-count"));
+        assertEquals("3 problems", Fx.get(count::getText));
+        Fx.run(() -> {
+            count.requestFocus();
+            count.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.SPACE, false, false, false, false));
+            count.fireEvent(new KeyEvent(KeyEvent.KEY_RELEASED, "", "", KeyCode.SPACE, false, false, false, false));
+        });
+        Window popup = Fx.get(() -> Window.getWindows().stream()
+                .filter(each -> each != stage && each.isShowing())
+                .findFirst()
+                .orElseThrow());
+        Screenshots.takeInBothThemes(popup, "problem-list", theme -> {});
+        assertEquals(
+                List.of(
+                        "The gateway: outside of the subnet",
+                        "The DHCP range and the pool overlap",
+                        "The shared address and node2 overlap"),
+                Fx.get(() -> count.getItems().stream().map(MenuItem::getText).toList()));
+        List<String> fields = new ArrayList<>();
+        for (MenuItem item : Fx.get(() -> List.copyOf(count.getItems()))) {
+            Fx.run(item::fire);
+            fields.add(Fx.get(() -> stage.getScene().getFocusOwner().getId()));
+        }
+        assertEquals(List.of("network-gateway", "network-dhcp", "network-vip"), fields);
+        Fx.run(stage::close);
+    }
+
+    private static void click(Stage stage, String selector) {
+        Fx.run(() -> {
+            stage.getScene().getRoot().applyCss();
+            stage.getScene().getRoot().layout();
+            ((ButtonBase) stage.getScene().lookup(selector)).fire();
+        });
+    }
+}

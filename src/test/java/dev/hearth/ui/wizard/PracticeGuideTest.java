@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.wizard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.ui.Workbench.InjectableFault;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.draft.KeychainState;
+import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.wizard.PracticeGuide.Phase;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import javafx.beans.property.ObjectProperty;
+import javafx.beans.property.SimpleObjectProperty;
+import javafx.beans.value.ObservableValue;
+import org.junit.jupiter.api.Test;
+
+class PracticeGuideTest {
+    private static final Problem VIP_TAKEN_PROBLEM =
+            Problem.blocking(ProblemCode.VIP_TAKEN, Map.of("vip", "192.168.5.200", "mac", "b8:27:eb:99:00:aa"));
+    private static final Problem EXISTING_PROBLEM =
+            Problem.blocking(ProblemCode.KIT_KEPT_NOWHERE, Map.of("found", "~/kit"));
+    private final ObjectProperty<List<Problem>> problems = new SimpleObjectProperty<>(List.of(EXISTING_PROBLEM));
+    private final ObjectProperty<Boolean> canGoBack = new SimpleObjectProperty<>(true);
+    private final InjectableFault vipFault = new StubFault("vip-taken");
+    private final InjectableFault slowJoinFault = new StubFault("slow-join");
+    private final ObjectProperty<List<Problem>> clusterProblems = new SimpleObjectProperty<>(List.of());
+    private final DraftModel draft = new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty());
+    private final WizardViewModel wizard = new WizardViewModel(
+            draft,
+            List.of(
+                    new StubPageModel(PageId.NODES, problems, canGoBack),
+                    new StubPageModel(PageId.CLUSTER, clusterProblems, canGoBack)));
+    private final PracticeGuide guide = new PracticeGuide(List.of(vipFault, slowJoinFault), draft, wizard);
+
+    private static class StubFault implements InjectableFault {
+        private final String id;
+        private boolean enabled;
+
+        StubFault(String id) {
+            this.id = id;
+        }
+
+        @Override
+        public String id() {
+            return id;
+        }
+
+        @Override
+        public boolean isEnabled() {
+            return enabled;
+        }
+
+        @Override
+        public void setEnabled(boolean value, ClusterDraft plan) {
+            enabled = value;
+        }
+    }
+
+    private record StubPageModel(PageId id, ObservableValue<List<Problem>> problems, ObservableValue<Boolean> mayGoBack)
+            implements PageModel {}
+
+    private Phase phase() {
+        return guide.stateProperty().get().phase();
+    }
+
+    @Test
+    void advancesThroughPhasesAsFaultIsReportedAndCleared() {
+        assertEquals(Phase.BEGIN, phase());
+        guide.setEnabled(vipFault, true);
+        assertEquals(Phase.CHOSEN, phase());
+        problems.set(List.of(EXISTING_PROBLEM));
+        assertEquals(Phase.CHOSEN, phase(), "what was wrong before is another story");
+        problems.set(List.of(EXISTING_PROBLEM, VIP_TAKEN_PROBLEM));
+        assertEquals(Phase.NAMED, phase());
+        assertEquals(Optional.of(VIP_TAKEN_PROBLEM), guide.stateProperty().get().reportedProblem());
+        guide.clearFaults();
+        assertEquals(Phase.MENDED, phase());
+        assertEquals(0, guide.activeFaultCount());
+        problems.set(List.of(VIP_TAKEN_PROBLEM));
+        assertEquals(Phase.MENDED, phase(), "until it was looked at again");
+        problems.set(List.of());
+        assertEquals(Phase.BEGIN, phase());
+        guide.setEnabled(slowJoinFault, true);
+        assertEquals(Phase.CHOSEN, phase());
+    }
+
+    @Test
+    void dropsTransientProblem() {
+        Problem unreachable = Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", "192.168.5.200"));
+        guide.setEnabled(vipFault, true);
+        problems.set(List.of(EXISTING_PROBLEM, unreachable));
+        assertEquals(Optional.of(unreachable), guide.stateProperty().get().reportedProblem());
+        problems.set(List.of(EXISTING_PROBLEM));
+        assertEquals(Phase.CHOSEN, phase());
+        problems.set(List.of(EXISTING_PROBLEM, VIP_TAKEN_PROBLEM));
+        assertEquals(Optional.of(VIP_TAKEN_PROBLEM), guide.stateProperty().get().reportedProblem());
+        problems.set(List.of(EXISTING_PROBLEM));
+        vipFault.setEnabled(false, draft.get());
+        problems.set(List.of());
+        assertEquals(Phase.MENDED, phase(), "by Hearth itself, in a run that goes well");
+    }
+
+    @Test
+    void reportsOnlyProblemsCausedByFault() {
+        InjectableFault specificFault = new StubFault("git-host-key-changed") {
+            @Override
+            public boolean mayHaveCaused(Problem problem) {
+                return problem.code() == ProblemCode.GIT_HOST_KEY_CHANGED;
+            }
+        };
+        guide.setEnabled(vipFault, true);
+        problems.set(List.of(Problem.blocking(ProblemCode.FIELD_EMPTY, Map.of("field", "place"))));
+        assertEquals(Phase.CHOSEN, phase(), "what nobody has entered yet went wrong by no mishap");
+        guide.setEnabled(specificFault, true);
+        problems.set(List.of(VIP_TAKEN_PROBLEM));
+        assertEquals(Phase.CHOSEN, phase(), "that is another one");
+        problems.set(List.of(
+                VIP_TAKEN_PROBLEM,
+                Problem.blocking(ProblemCode.GIT_HOST_KEY_CHANGED, Map.of("host", "git.example.com"))));
+        assertEquals(Phase.NAMED, phase());
+    }
+
+    @Test
+    void enablingFaultPreparesDraftAndOpensItsPage() {
+        InjectableFault fault = new StubFault("node-check") {
+            @Override
+            public Optional<FieldPath> relatedField() {
+                return Optional.of(FieldPath.of("nodes"));
+            }
+
+            @Override
+            public ClusterDraft prepareDraft(ClusterDraft current) {
+                return current.withName("prepared");
+            }
+        };
+        wizard.navigateTo(PageId.CLUSTER);
+        guide.setEnabled(fault, true);
+        assertEquals(PageId.NODES, wizard.currentProperty().get());
+        assertEquals("prepared", draft.get().name());
+        canGoBack.set(false);
+        draft.edit(current -> current.withName("runs"));
+        guide.setEnabled(fault, false);
+        assertFalse(guide.canEnable(fault), "a plan that is being run is not changed");
+        assertTrue(guide.canEnable(vipFault));
+    }
+
+    @Test
+    void clearsFaultWhenDraftAvoidsIt() {
+        InjectableFault fault = new StubFault("vip-taken") {
+            @Override
+            public boolean affects(ClusterDraft plan) {
+                return plan.name().equals("old");
+            }
+        };
+        PracticeGuide otherGuide = new PracticeGuide(List.of(fault), draft, wizard);
+        draft.edit(current -> current.withName("old"));
+        otherGuide.setEnabled(fault, true);
+        assertEquals(Phase.CHOSEN, otherGuide.stateProperty().get().phase());
+        draft.edit(current -> current.withName("new"));
+        assertEquals(Phase.MENDED, otherGuide.stateProperty().get().phase());
+        assertFalse(fault.isEnabled(), "or it could not be chosen again");
+    }
+
+    @Test
+    void reportsNonBlockingKeychainProblem() {
+        Problem keychainProblem = Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of());
+        guide.setEnabled(vipFault, true);
+        draft.keychainStateProperty().set(new KeychainState(true, 0, Optional.of(keychainProblem)));
+        assertEquals(Optional.of(keychainProblem), guide.stateProperty().get().reportedProblem());
+    }
+
+    @Test
+    void staysActiveUntilAllFaultsAreCleared() {
+        guide.setEnabled(vipFault, true);
+        guide.setEnabled(slowJoinFault, true);
+        guide.setEnabled(slowJoinFault, false);
+        assertEquals(Phase.CHOSEN, phase());
+        assertEquals(1, guide.activeFaultCount());
+        guide.clearFaults();
+        assertEquals(Phase.MENDED, phase());
+    }
+
+    @Test
+    void showsRemainingFaultWhenAnotherIsDisabled() {
+        guide.setEnabled(vipFault, true);
+        problems.set(List.of(EXISTING_PROBLEM, VIP_TAKEN_PROBLEM));
+        guide.setEnabled(slowJoinFault, true);
+        assertEquals(Optional.of(slowJoinFault), guide.stateProperty().get().fault());
+        assertEquals(Phase.CHOSEN, phase());
+        guide.setEnabled(slowJoinFault, false);
+        assertEquals(Optional.of(vipFault), guide.stateProperty().get().fault());
+        assertEquals(
+                Optional.of(VIP_TAKEN_PROBLEM),
+                guide.stateProperty().get().reportedProblem(),
+                "and what Hearth said of it");
+        guide.setEnabled(slowJoinFault, true);
+        guide.setEnabled(vipFault, false);
+        assertEquals(Optional.of(slowJoinFault), guide.stateProperty().get().fault());
+    }
+
+    @Test
+    void continuesScenariosOnExistingCluster() {
+        guide.setEnabled(vipFault, true);
+        guide.clearFaults();
+        wizard.navigateTo(PageId.CLUSTER);
+        assertEquals(Phase.STANDS, phase());
+        clusterProblems.set(List.of(EXISTING_PROBLEM));
+        assertEquals(Phase.NAMED, phase(), "what nobody chose, too");
+        clusterProblems.set(List.of());
+        assertEquals(Phase.STANDS, phase());
+        guide.setEnabled(slowJoinFault, true);
+        clusterProblems.set(List.of(VIP_TAKEN_PROBLEM));
+        assertEquals(Phase.NAMED, phase());
+        guide.clearFaults();
+        assertEquals(Phase.MENDED, phase(), "until the cluster was looked at again");
+        clusterProblems.set(List.of());
+        assertEquals(Phase.STANDS, phase());
+    }
+}

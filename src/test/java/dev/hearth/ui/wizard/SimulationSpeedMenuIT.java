@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.wizard;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.Workbench.SimulationSpeed;
+import dev.hearth.ui.testing.Fx;
+import dev.hearth.ui.testing.HeadlessToolkit;
+import java.util.List;
+import java.util.Locale;
+import javafx.scene.control.Menu;
+import javafx.scene.control.MenuButton;
+import javafx.scene.control.MenuItem;
+import javafx.scene.control.RadioMenuItem;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(HeadlessToolkit.class)
+class SimulationSpeedMenuIT {
+    @Test
+    void allMenusSetAndShowSameSpeed() {
+        try (PracticeWorkbench workbench = PracticeWorkbench.create()) {
+            SimulationSpeed speed = workbench.simulationSpeed().orElseThrow();
+            SimulationSpeedMenu speedMenu = new SimulationSpeedMenu(speed, Texts.forLocale(Locale.ENGLISH));
+            Menu menu = Fx.get(() -> speedMenu.menu("pace"));
+            MenuButton button = Fx.get(() -> speedMenu.button("story-pace"));
+            assertEquals(
+                    List.of("pace-1", "pace-5", "pace-20"),
+                    menu.getItems().stream().map(MenuItem::getId).toList());
+            assertEquals(
+                    List.of("pace-5"),
+                    menu.getItems().stream()
+                            .filter(item -> ((RadioMenuItem) item).isSelected())
+                            .map(MenuItem::getId)
+                            .toList());
+            Fx.run(() -> menu.getItems().getLast().fire());
+            assertEquals(20, speed.factor());
+            assertEquals("Speed: 20 times as fast", button.getAccessibleText());
+            Fx.run(() -> button.getItems().getFirst().fire());
+            assertEquals("1×", Fx.get(button::getText));
+            assertEquals(
+                    List.of("pace-1"),
+                    menu.getItems().stream()
+                            .filter(item -> ((RadioMenuItem) item).isSelected())
+                            .map(MenuItem::getId)
+                            .toList());
+        }
+    }
+}
