@@ -238,13 +238,15 @@ public final class AppFixture implements AutoCloseable {
         practice.reportNodeOffline(node);
     }
 
-    /** Takes screenshots of the smallest window at 200 % scale, then restores the normal size. */
+    /** Records clipped text and takes screenshots at 200 % in the smallest window, then restores the normal size. */
     public void screenshotSmall(String name) {
         resize(SMALL_WIDTH, SMALL_HEIGHT);
         recordClipping(name);
-        setRenderScale(2);
-        screenshot(name);
-        setRenderScale(1);
+        if (Screenshots.isRendered(name)) {
+            setRenderScale(2);
+            screenshot(name);
+            setRenderScale(1);
+        }
         resize(Screenshots.WIDTH, Screenshots.HEIGHT);
     }
 

@@ -30,20 +30,73 @@ import javafx.stage.Stage;
 import javafx.stage.Window;
 import javax.imageio.ImageIO;
 
-/** Writes screenshots of scenes as {@code screenshots/NAME-light.png} and {@code NAME-dark.png}. */
+/**
+ * Renders scenes to {@code target/screenshots/NAME-light.png} and {@code NAME-dark.png}. Rendering is slow, so by
+ * default only the {@link #PUBLISHED} scenes are rendered. The system property {@code hearth.screenshots} changes that:
+ * {@code update} also writes those scenes to {@code screenshots/}, and {@code all} renders every scene.
+ */
 public final class Screenshots {
     /** The size that pages are designed for, in pixels. */
     public static final int WIDTH = 1280;
 
     public static final int HEIGHT = 800;
 
-    private static final Path FOLDER = Path.of("screenshots");
+    /** The scenes that are kept in {@code screenshots/}, in the order of a run. */
+    public static final List<String> PUBLISHED = List.of(
+            "welcome",
+            "network",
+            "nodes",
+            "preflight",
+            "certificates",
+            "git",
+            "review",
+            "build",
+            "build-failed",
+            "summary",
+            "cluster",
+            "add-node");
+
+    static final Path PUBLISHED_FOLDER = Path.of("screenshots");
+
+    private static final Path OUTPUT_FOLDER = Path.of("target", "screenshots");
+    private static final Mode MODE = Mode.parse(System.getProperty("hearth.screenshots", ""));
     /** The channel difference, out of 255, caused by an edge that is shifted by half a pixel. */
     private static final int EDGE_TOLERANCE = 24;
     /** The channel difference, out of 255, caused by different rounding. */
     private static final int ROUNDING_TOLERANCE = 2;
 
+    /** Which scenes are rendered, and where they are written. */
+    enum Mode {
+        DEFAULT,
+        UPDATE,
+        ALL;
+
+        static Mode parse(String value) {
+            return switch (value) {
+                case "" -> DEFAULT;
+                case "update" -> UPDATE;
+                case "all" -> ALL;
+                default ->
+                    throw new IllegalArgumentException(
+                            "hearth.screenshots must be 'update' or 'all', but is '" + value + "'");
+            };
+        }
+
+        /** Returns the folders that receive this scene; none if it is not rendered. */
+        List<Path> foldersFor(String name) {
+            if (!PUBLISHED.contains(name)) {
+                return this == ALL ? List.of(OUTPUT_FOLDER) : List.of();
+            }
+            return this == UPDATE ? List.of(OUTPUT_FOLDER, PUBLISHED_FOLDER) : List.of(OUTPUT_FOLDER);
+        }
+    }
+
     private Screenshots() {}
+
+    /** Returns whether this test run renders the scene. */
+    static boolean isRendered(String name) {
+        return !MODE.foldersFor(name).isEmpty();
+    }
 
     /** Takes screenshots in both themes at 1280x800. */
     public static void take(String name, Supplier<? extends Parent> root) {
@@ -71,6 +124,10 @@ public final class Screenshots {
      */
     public static void takeInBothThemes(Window window, String name, Consumer<Theme> themeListener) {
         Scene scene = window.getScene();
+        if (!isRendered(name)) {
+            awaitFocusAndLayout(scene);
+            return;
+        }
         Theme currentTheme = Theme.of(scene);
         for (Theme theme : List.of(currentTheme, currentTheme.other())) {
             Fx.run(() -> {
@@ -83,11 +140,10 @@ public final class Screenshots {
 
     /** Writes a screenshot of a showing scene at its window's render scale. */
     public static void write(Scene scene, String name, Theme theme) {
-        if (Fx.get(() -> scene.getFocusOwner() == null)) {
-            // The next frame gives the focus to the first control.
-            awaitFrame(scene);
+        awaitFocusAndLayout(scene);
+        if (!isRendered(name)) {
+            return;
         }
-        settle(scene.getWindow());
         Fx.run(() -> {
             // A tree indents a row by what it had measured when the row was added, and a text area keeps its initial
             // row height. Refresh both, since everything is measured by this point.
@@ -112,13 +168,33 @@ public final class Screenshots {
                     scene.getWindow().getRenderScaleX(), scene.getWindow().getRenderScaleY()));
             return scene.getRoot().snapshot(parameters, null);
         });
+        BufferedImage rendered = toBufferedImage(image);
+        MODE.foldersFor(name).forEach(folder -> save(rendered, folder.resolve(fileName(name, theme))));
+    }
+
+    static String fileName(String name, Theme theme) {
+        return name + "-" + theme.name().toLowerCase(Locale.ROOT) + ".png";
+    }
+
+    private static void awaitFocusAndLayout(Scene scene) {
+        if (Fx.get(() -> scene.getFocusOwner() == null)) {
+            // The next frame gives the focus to the first control.
+            awaitFrame(scene);
+        }
+        settle(scene.getWindow());
+    }
+
+    /** Writes the image. A published file that looks the same is kept, so that Git sees no change. */
+    private static void save(BufferedImage image, Path file) {
         try {
-            Files.createDirectories(FOLDER);
-            Path file = FOLDER.resolve(name + "-" + theme.name().toLowerCase(Locale.ROOT) + ".png");
-            BufferedImage taken = toBufferedImage(image);
-            if (!(Files.exists(file) && looksSame(ImageIO.read(file.toFile()), taken))
-                    && !ImageIO.write(taken, "png", file.toFile())) {
-                throw new IOException("no writer for PNG");
+            if (file.startsWith(PUBLISHED_FOLDER)
+                    && Files.exists(file)
+                    && looksSame(ImageIO.read(file.toFile()), image)) {
+                return;
+            }
+            Files.createDirectories(file.getParent());
+            if (!ImageIO.write(image, "png", file.toFile())) {
+                throw new IOException("No PNG writer is available");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -147,7 +147,6 @@ class KeyboardTourIT {
                 "propose",
                 "subnet-map");
         tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
-        app.screenshot("network");
         app.screenshotSmall("network-small");
 
         keyboard.tabTo("network-vip").replaceText("192.168.5.12").press(KeyCode.ENTER);
@@ -168,6 +167,7 @@ class KeyboardTourIT {
                         .limit(4)
                         .toList()));
         assertEquals("look", keyboard.focusedId());
+        app.screenshot("network");
         keyboard.tabTo("name").press(KeyCode.ENTER);
     }
 
@@ -216,7 +216,7 @@ class KeyboardTourIT {
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
         Fx.await("the taken address is found", () -> tour.problemCount() > 0);
         tour.awaitPage(PageId.NODES, "next");
-        app.screenshot("nodes-preflight");
+        app.screenshot("preflight");
         tour.toggleFault("vip-taken");
         keyboard.tabTo("preflight-run").press(KeyCode.ENTER);
         // While the checks run there are no known problems either, and Next waits for them.
@@ -271,6 +271,7 @@ class KeyboardTourIT {
                         .services()
                         .getFirst()
                         .scheme());
+        app.screenshot("certificates");
         app.screenshotSmall("certificates-small");
         keyboard.tabTo("remove-service-0").press(KeyCode.ENTER);
         assertEquals("add-service", keyboard.focusedId());
@@ -318,6 +319,7 @@ class KeyboardTourIT {
                         .get()
                         .contents()
                         .isEmpty());
+        app.screenshot("git");
         app.screenshotSmall("git-small");
         keyboard.tabTo("next").press(KeyCode.ENTER);
     }
@@ -394,7 +396,7 @@ class KeyboardTourIT {
                 "run-finish",
                 "run-stop");
         tour.assertTabReaches("practice", "theme");
-        app.screenshot("run-progress");
+        app.screenshot("build");
         app.screenshotSmall("run-small");
 
         keyboard.tabTo("run-stop").press(KeyCode.ENTER);
@@ -411,7 +413,7 @@ class KeyboardTourIT {
                 () -> app.scene().lookup("#run-card-retry") != null
                         && !app.scene().lookup("#run-card-retry").isDisabled());
         Fx.await("it was looked what is behind that", app::wasDiagnosed);
-        app.screenshot("run-failed");
+        app.screenshot("build-failed");
         assertEquals(1, tour.problemCount());
         tour.assertTabReaches("run-card-retry", "run-card-report");
         tour.toggleFault("node-dies");
@@ -427,7 +429,7 @@ class KeyboardTourIT {
     private void visitSummary() {
         tour.awaitPage(PageId.DONE, "page-done");
         Fx.await("the kubeconfig is offered", () -> app.scene().lookup("#done-merge-ask") != null);
-        app.screenshot("done");
+        app.screenshot("summary");
         app.screenshotSmall("done-small");
         tour.assertTabReaches(
                 "done-server-copy",
@@ -545,7 +547,7 @@ class KeyboardTourIT {
                         "growth-next")),
                 tabStops::toString);
         assertFalse(tabStops.contains("cluster-look"), tabStops::toString);
-        app.screenshot("cluster-add");
+        app.screenshot("add-node");
         keyboard.tabTo("growth-next").press(KeyCode.ENTER);
         tour.awaitHostKeyDialog();
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
