@@ -44,10 +44,10 @@ class TextBundlesTest {
             Pattern.compile("\\bEdge\\.(?:hard|recommended)\\([^;]*?\"(edge\\.[a-z0-9.-]+)\""));
 
     @Test
-    void everyProblemCodeHasAllFiveTexts() {
+    void everyProblemCodeHasTitleFoundAndFix() {
         List<String> missing = new ArrayList<>();
         for (ProblemCode code : ProblemCode.values()) {
-            for (String part : List.of("title", "found", "required", "why", "fix")) {
+            for (String part : List.of("title", "found", "fix")) {
                 addIfMissing("problem." + code.id() + "." + part, missing);
             }
         }

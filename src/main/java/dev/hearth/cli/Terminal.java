@@ -74,8 +74,8 @@ public final class Terminal {
     }
 
     /**
-     * Prints a problem with all four of its parts, so that the user need not look anything up. CLI-specific wording
-     * replaces references to buttons. With {@code --json}, the problem is also printed as an event.
+     * Prints a problem in full, including the raw message. CLI-specific wording replaces references to buttons. With
+     * {@code --json}, the problem is also printed as an event.
      */
     public void printProblem(Problem problem) {
         if (json) {
@@ -94,14 +94,20 @@ public final class Terminal {
                         + (problem.field() == null
                                 ? ""
                                 : "  [" + problem.field().path() + "]"));
-        printSanitized(err, "    " + texts.get("cli.found") + " " + text.found());
-        printSanitized(err, "    " + texts.get("cli.required") + " " + text.required());
-        printSanitized(err, "    " + texts.get("cli.why") + " " + text.why());
-        printSanitized(err, "    " + texts.get("cli.fix") + " " + text.fix());
-        if (!problem.detail().isBlank() && !text.found().contains(problem.detail())) {
-            printSanitized(err, "    " + problem.detail().replace("\n", "\n    "));
+        printPart("cli.found", text.found());
+        if (!text.detail().isEmpty()) {
+            printSanitized(err, "      " + text.detail().replace("\n", "\n      "));
         }
+        printPart("cli.required", text.required());
+        printPart("cli.why", text.why());
+        printPart("cli.fix", text.fix());
         err.flush();
+    }
+
+    private void printPart(String labelKey, String text) {
+        if (!text.isEmpty()) {
+            printSanitized(err, "    " + texts.get(labelKey) + " " + text);
+        }
     }
 
     /** Replaces control characters, because the text can contain output from nodes and pods. */

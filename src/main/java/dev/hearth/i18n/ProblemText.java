@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -14,11 +16,14 @@ import java.util.stream.Stream;
  *
  * @param title a short summary
  * @param found what was found
- * @param required what is required instead
- * @param why why it matters
+ * @param detail the raw upstream message; empty if there is none or if another part already includes it
+ * @param required what is required instead; empty if the problem has no such text
+ * @param why why it matters; empty if the problem has no such text
  * @param fix what to do
  */
-public record ProblemText(String title, String found, String required, String why, String fix) {
+public record ProblemText(String title, String found, String detail, String required, String why, String fix) {
+    private static final Set<String> OPTIONAL_PARTS = Set.of("required", "why");
+
     /** The arguments that contain step evidence, unless the problem is about a value entered in a field. */
     private static final List<String> EVIDENCE_ARGS = List.of("answer", "found", "polled");
 
@@ -38,12 +43,31 @@ public record ProblemText(String title, String found, String required, String wh
                 .flatMap(TimeArgumentFormat::formatSeconds)
                 .ifPresent(duration -> values.put("span", duration));
         values.put("detail", problem.detail());
+        String found = render("found", problem, values, texts);
+        String why = render("why", problem, values, texts);
+        String detail = problem.detail().strip();
         return new ProblemText(
                 render("title", problem, values, texts),
-                render("found", problem, values, texts),
+                found,
+                found.contains(detail) || why.contains(detail) ? "" : detail,
                 render("required", problem, values, texts),
-                render("why", problem, values, texts),
+                why,
                 render("fix", problem, values, texts));
+    }
+
+    /** Returns all parts on separate lines, for pasting into a search engine or a bug report. */
+    public String toPlainText(Texts texts) {
+        String expected = required.isEmpty() ? "" : texts.get("problem.required", Map.of("required", required));
+        return join("\n", title, found, detail, expected, why, fix);
+    }
+
+    /** Returns the failure, the raw message and the fix as one paragraph, for views that have a single label. */
+    public String toParagraph() {
+        return join(" ", title + ".", found, detail, fix);
+    }
+
+    private static String join(String separator, String... parts) {
+        return Stream.of(parts).filter(part -> !part.isEmpty()).collect(Collectors.joining(separator));
     }
 
     private static String render(String part, Problem problem, Map<String, String> values, Texts texts) {
@@ -55,6 +79,9 @@ public record ProblemText(String title, String found, String required, String wh
                 .filter(texts::has)
                 .findFirst()
                 .orElse(key);
+        if (OPTIONAL_PARTS.contains(part) && !texts.has(resolvedKey)) {
+            return "";
+        }
         String sentence = texts.get(resolvedKey, values);
         boolean startsWithReference = problem.args().entrySet().stream()
                 .anyMatch(arg ->

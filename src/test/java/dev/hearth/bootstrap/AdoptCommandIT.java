@@ -51,7 +51,7 @@ class AdoptCommandIT extends AbstractCommandTest {
                         "--user",
                         "homelab"),
                 this::output);
-        assertTrue(out.toString().contains("Hearth built this cluster"), this::output);
+        assertTrue(out.toString().contains("Hearth created this cluster"), this::output);
         assertFalse(Files.readString(importedPlan).contains("adopted"), () -> read(importedPlan));
         assertTrue(Files.readString(importedPlan).contains("http://192.168.5.9:5000"), () -> read(importedPlan));
         assertEquals(ExitCodes.OK, run("status", importedPlan.toString(), "--steps"), this::output);
@@ -60,7 +60,7 @@ class AdoptCommandIT extends AbstractCommandTest {
 
         Path renamedPlan = folder.resolve("other.yaml");
         run("adopt", renamedPlan.toString(), "--name", "mine", "--host", "192.168.5.11", "--user", "homelab");
-        assertTrue(err.toString().contains("Hearth built this cluster, as practice"), this::output);
+        assertTrue(err.toString().contains("Hearth created this cluster under the name practice"), this::output);
         assertTrue(Files.readString(renamedPlan).contains("adopted: yes"), () -> read(renamedPlan));
     }
 
@@ -77,7 +77,7 @@ class AdoptCommandIT extends AbstractCommandTest {
                 ExitCodes.OK,
                 run("adopt", importedPlan, "--name", "mine", "--host", "192.168.5.11", "--user", "homelab"),
                 this::output);
-        assertTrue(err.toString().contains("The API is at node1's own address"), this::output);
+        assertTrue(err.toString().contains("No virtual IP: the API server depends on node1"), this::output);
         assertTrue(
                 Files.readString(Path.of(importedPlan)).contains("vip: 192.168.5.11"),
                 () -> read(Path.of(importedPlan)));
@@ -107,9 +107,9 @@ class AdoptCommandIT extends AbstractCommandTest {
         assertTrue(out.toString().contains("Nothing had drifted."), this::output);
 
         assertEquals(ExitCodes.FINDINGS, run("drill", importedPlan), this::output);
-        assertTrue(err.toString().contains("There is no shared address that could move"), this::output);
+        assertTrue(err.toString().contains("The failover test needs a virtual IP"), this::output);
         assertEquals(ExitCodes.FINDINGS, run("remove-node", importedPlan, "node1", "--confirm", "node1"), this::output);
-        assertTrue(err.toString().contains("The API is at the address of node1"), this::output);
+        assertTrue(err.toString().contains("The API server endpoint is the IP address of node1"), this::output);
         assertEquals(ExitCodes.FINDINGS, run("uninstall", importedPlan, "--confirm", "mine"), this::output);
         assertEquals(ExitCodes.OK, run("remove-node", importedPlan, "node3", "--confirm", "node3"), this::output);
         assertEquals(ExitCodes.OK, run("status", importedPlan, "--steps"), this::output);
@@ -146,7 +146,7 @@ class AdoptCommandIT extends AbstractCommandTest {
                 "apply " + plan,
                 "snapshot restore " + plan + " " + snapshot + " --confirm practice")) {
             assertNotEquals(ExitCodes.OK, run(command.split(" ")), this::output);
-            assertTrue(err.toString().contains("Other hands began this cluster"), this::output);
+            assertTrue(err.toString().contains("The plan does not mark this cluster as imported"), this::output);
             for (NodeSpec node : spec.nodes()) {
                 assertEquals(
                         joinedConfig,

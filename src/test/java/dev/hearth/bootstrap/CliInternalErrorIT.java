@@ -36,7 +36,7 @@ class CliInternalErrorIT {
                 .waitFor();
         String text = Files.readString(outputFile.toPath());
         assertEquals(1, exitCode, text);
-        assertTrue(text.contains("Something went wrong inside of Hearth"), text);
+        assertTrue(text.contains("Internal error in Hearth"), text);
         assertFalse(text.contains("\tat "), text);
         try (Stream<Path> reports = Files.list(home.resolve(".local/state/hearth/faults"))) {
             assertTrue(Files.readString(reports.findFirst().orElseThrow()).contains("PracticeWorkbench.create"));

@@ -257,7 +257,7 @@ class ExportCommandIT extends AbstractCommandTest {
                 runWithoutSecrets(
                         "export", plan, "--to", folder.resolve("build.sh").toString()),
                 this::output);
-        assertTrue(output().contains("node1: the plan leaves it to Hearth"), this::output);
+        assertTrue(output().contains("The plan includes automatic fixes for node1"), this::output);
     }
 
     private List<ClusterDraft.Node> nodesWithAgent() {

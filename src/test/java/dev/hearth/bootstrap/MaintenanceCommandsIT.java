@@ -39,7 +39,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         workbench.clusters().save(workbench.planFiles().read(Path.of(plan)).draft());
 
         assertEquals(ExitCodes.FINDINGS, run("remove-node", plan, "node3", "--confirm", "node3"), err::toString);
-        assertTrue(err.toString().contains("bears fewer failures"), err::toString);
+        assertTrue(err.toString().contains("reduces fault tolerance"), err::toString);
         assertEquals(3, nodeNames().size());
 
         assertEquals(
@@ -63,7 +63,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 ExitCodes.FINDINGS,
                 run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
                 this::output);
-        assertTrue(err.toString().contains("no node of this name"), err::toString);
+        assertTrue(err.toString().contains("Node not found in the plan"), err::toString);
     }
 
     @Test
@@ -102,7 +102,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 ExitCodes.FINDINGS,
                 run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
                 this::output);
-        assertTrue(err.toString().contains("The cluster would stop without node3"), err::toString);
+        assertTrue(err.toString().contains("Removing node3 would lose etcd quorum"), err::toString);
         assertEquals(3, nodeNames().size());
         assertEquals(ExitCodes.OK, run("remove-node", plan, "node2", "--confirm", "node2"), this::output);
         assertEquals(List.of("node1", "node3"), nodeNames());
@@ -131,7 +131,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
                 this::output);
         assertTrue(
-                err.toString().contains("192.168.5.14 does not answer")
+                err.toString().contains("192.168.5.14 is unreachable over SSH")
                         && out.toString().contains("node3 has left the cluster and the plan"),
                 this::output);
         assertFalse(Files.readString(Path.of(plan)).contains("node3"));
@@ -440,7 +440,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                         Path.of(plan));
         assertEquals(ExitCodes.FAILED, run("copies", plan), this::output);
         assertTrue(
-                err.toString().contains("The Git host is new to Hearth")
+                err.toString().contains("Unknown SSH host key for the Git host")
                         && err.toString().contains("--accept-new-host-keys"),
                 this::output);
         assertEquals(ExitCodes.CHANGES, run("copies", plan, "--accept-new-host-keys"), this::output);
@@ -478,7 +478,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                         Path.of(plan));
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
         assertEquals(ExitCodes.FAILED, run("plan", plan), this::output);
-        assertTrue(err.toString().contains("The Git host is new to Hearth"), this::output);
+        assertTrue(err.toString().contains("Unknown SSH host key for the Git host"), this::output);
     }
 
     /** Asserts a usage error, so that a scheduled job cannot mistake the exit code for a result of the command. */

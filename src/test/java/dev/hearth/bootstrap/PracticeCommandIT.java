@@ -69,7 +69,7 @@ class PracticeCommandIT {
     void detectsVipConflictBeforeAnyChange() {
         workbench.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
         assertEquals(ExitCodes.FINDINGS, run("practice", "--headless"));
-        assertTrue(err.toString().contains("Somebody already has the shared address"), err::toString);
+        assertTrue(err.toString().contains("The virtual IP is already in use"), err::toString);
     }
 
     @Test

@@ -94,7 +94,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                 ExitCodes.FAILED,
                 run("kit", "check", folder.resolve("locked.age").toString(), plan),
                 this::output);
-        assertTrue(err.toString().contains("passphrase does not open"), err::toString);
+        assertTrue(err.toString().contains("Incorrect passphrase"), err::toString);
         assertEquals(
                 ExitCodes.FAILED, run("kit", "check", folder.resolve("none.age").toString(), plan), this::output);
 
@@ -172,12 +172,12 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                 ExitCodes.FINDINGS,
                 run("add-node", plan, "--name", "node3", "--host", "192.168.5.13", "--accept-new-host-keys"),
                 this::output);
-        assertTrue(err.toString().contains("The passphrase of the recovery kit is missing"), this::output);
+        assertTrue(err.toString().contains("Recovery kit passphrase required"), this::output);
         assertEquals(before, Files.readString(Path.of(plan)));
         workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
         workbench.planFiles().write(three, Path.of(plan));
         assertEquals(ExitCodes.FINDINGS, run("apply", plan), this::output);
-        assertTrue(err.toString().contains("The passphrase does not open the recovery kit"), this::output);
+        assertTrue(err.toString().contains("Incorrect passphrase for the recovery kit"), this::output);
         assertEquals(List.of("node1", "node2"), nodeNames());
     }
 
@@ -203,7 +203,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                         Path.of(plan));
         for (String command : List.of("apply", "repair")) {
             assertEquals(ExitCodes.FINDINGS, run(command, plan), this::output);
-            assertTrue(err.toString().contains("The passphrase does not open the recovery kit"), this::output);
+            assertTrue(err.toString().contains("Incorrect passphrase for the recovery kit"), this::output);
         }
         workbench.secrets().put(SecretRef.recoveryPassphrase(), passphrase);
         Map<String, Secret> files =
@@ -232,6 +232,6 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
     void refusesNewSealingKeyWithoutRecoveryKit() throws Exception {
         build(1, "control-plane");
         assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--new-sealing-key"), this::output);
-        assertTrue(err.toString().contains("This plan has no sealing keys"), this::output);
+        assertTrue(err.toString().contains("This plan does not include Sealed Secrets"), this::output);
     }
 }

@@ -93,13 +93,13 @@ class RepairCommandIT extends AbstractCommandTest {
         build(3, "control-plane");
         workbench.homelab().clock().sleep(Duration.ofDays(366));
         run("status", plan);
-        assertTrue(err.toString().contains("The certificates that k3s signed for itself have ended"), this::output);
+        assertTrue(err.toString().contains("The k3s certificates have expired"), this::output);
         for (String command : List.of("upgrade", "snapshot take", "drill")) {
             assertNotEquals(
                     ExitCodes.OK,
                     run(Stream.concat(Stream.of(command.split(" ")), Stream.of(plan, "--no-diagnosis"))
                             .toArray(String[]::new)));
-            assertTrue(err.toString().contains("The certificates that k3s signed for itself have ended"), this::output);
+            assertTrue(err.toString().contains("The k3s certificates have expired"), this::output);
         }
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertTrue(out.toString().contains("Repaired: cluster/credentials (certificates ended "), this::output);

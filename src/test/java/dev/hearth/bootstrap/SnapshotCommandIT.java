@@ -94,7 +94,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
         boolean restoreStarted = !step.endsWith("stop") && !step.equals("cluster/reset");
         if (restoreStarted) {
             assertFalse(run("apply", plan) == ExitCodes.OK, this::output);
-            assertTrue(err.toString().contains("A restore was begun and has not ended"), this::output);
+            assertTrue(err.toString().contains("An etcd snapshot restore is incomplete"), this::output);
         }
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertRestoredAndHealthy();
@@ -164,7 +164,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
         awaitSsh("192.168.5.11");
         for (String command : List.of("apply", "repair")) {
             assertFalse(run(command, plan) == ExitCodes.OK, this::output);
-            assertTrue(err.toString().contains("A restore was begun and has not ended"), this::output);
+            assertTrue(err.toString().contains("An etcd snapshot restore is incomplete"), this::output);
         }
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, other, "--confirm", "practice"), this::output);
         assertRestoredAndHealthy();
@@ -336,7 +336,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
         markCluster();
         shell(0).writeFile(K3sPaths.SNAPSHOTS + "/" + name, "0600", dev.hearth.domain.secret.Secret.of("half"));
         assertEquals(ExitCodes.FAILED, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
-        assertTrue(err.toString().contains("k3s could not go back to the snapshot " + name), this::output);
+        assertTrue(err.toString().contains("k3s could not restore snapshot " + name), this::output);
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertTrue(isMarked(), "the cluster has what it had");
     }

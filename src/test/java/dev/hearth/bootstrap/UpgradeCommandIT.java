@@ -167,7 +167,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         assertTrue(err.toString().contains("runs k3s v1.35.9+k3s1"), err::toString);
         installVersionOnAllNodes("v1.36.99+k3s1");
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
-        assertTrue(err.toString().contains("runs a newer k3s than planned"), err::toString);
+        assertTrue(err.toString().contains("Cannot downgrade k3s"), err::toString);
         installVersionOnAllNodes("v1.36.1+k3s1");
         workbench.homelab().setPower("node3", false);
         assertFalse(run("upgrade", plan) == ExitCodes.OK, this::output);

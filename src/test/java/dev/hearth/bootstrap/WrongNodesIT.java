@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Timeout;
 /** If some or all nodes of a plan belong to a different cluster, every command must report that and change nothing. */
 @Timeout(180)
 class WrongNodesIT extends AbstractCommandTest {
-    private static final String HOST_KEY_CHANGED = "192.168.5.11 is not the machine that it was";
-    private static final String DIFFERENT_CLUSTER = "These machines are another cluster";
+    private static final String HOST_KEY_CHANGED = "The SSH host key of 192.168.5.11 has changed";
+    private static final String DIFFERENT_CLUSTER = "These nodes belong to a different cluster";
     private static final List<String> MUTATING_COMMANDS = List.of(
             "apply",
             "repair",
@@ -108,7 +108,7 @@ class WrongNodesIT extends AbstractCommandTest {
             assertRefused(commandLine, DIFFERENT_CLUSTER);
         }
         assertEquals(storedPlan, workbench.clusters().load("practice"), "a plan that is refused replaces none");
-        assertRefused(MUTATING_COMMANDS.getLast(), "Somebody else answers at 192.168.5.200");
+        assertRefused(MUTATING_COMMANDS.getLast(), "Untrusted TLS certificate at 192.168.5.200");
         assertEquals(ExitCodes.DEGRADED, runWithNewConnections("status --steps"), this::output);
         assertTrue(
                 err.toString().contains(DIFFERENT_CLUSTER) && !out.toString().contains("does not answer"),
@@ -128,9 +128,9 @@ class WrongNodesIT extends AbstractCommandTest {
                 "0600",
                 Secret.of(shell.readFile(K3sPaths.CONFIG).orElseThrow() + "debug: true\n"));
         workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
-        assertRefused("apply", "node3 already has a k3s");
+        assertRefused("apply", "k3s is already installed on node3");
         assertEquals(ExitCodes.FAILED, runWithNewConnections("plan"), this::output);
-        assertTrue(err.toString().contains("node3 has a k3s that is not of this cluster"), this::output);
+        assertTrue(err.toString().contains("k3s on node3 does not belong to this cluster"), this::output);
         assertFalse(out.toString().contains("Write " + K3sPaths.CONFIG + " (node3)"), this::output);
     }
 
@@ -144,16 +144,16 @@ class WrongNodesIT extends AbstractCommandTest {
                 "repair",
                 "remove-node node2 --confirm node2 --accept-quorum",
                 "remove-node node1 --confirm node1 --accept-quorum")) {
-            assertRefused(commandLine, "node1 has begun a cluster of its own");
+            assertRefused(commandLine, "node1 has started a separate cluster");
         }
         workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
-        assertRefused("apply", "node1 has begun a cluster of its own");
-        assertRefused("repair", "node1 has begun a cluster of its own");
+        assertRefused("apply", "node1 has started a separate cluster");
+        assertRefused("repair", "node1 has started a separate cluster");
         assertEquals(
                 ExitCodes.FAILED,
                 runWithNewConnections("remove-node node2 --confirm node2 --accept-quorum"),
                 this::output);
-        assertTrue(err.toString().contains("The servers are of different clusters"), this::output);
+        assertTrue(err.toString().contains("The servers belong to different clusters"), this::output);
     }
 
     private void assertRefused(String commandLine, String title) throws Exception {

@@ -13,6 +13,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -38,16 +39,37 @@ class ProblemTextTest {
     }
 
     @Test
+    void omitsOptionalPartsAndPutsRawMessageBeforeFix() {
+        ProblemText text =
+                render(Problem.blocking(ProblemCode.IMAGE_FAILED, Map.of("node", "node2", "image", "traefik:v3"))
+                        .withDetail("failed to extract layer\n"));
+        assertEquals("", text.required());
+        assertEquals("", text.why());
+        assertEquals(
+                List.of(
+                        "Image pull failed (ErrImagePull, ImagePullBackOff)",
+                        "node2 cannot pull traefik:v3.",
+                        "failed to extract layer",
+                        text.fix()),
+                text.toPlainText(ENGLISH).lines().toList());
+    }
+
+    @Test
+    void doesNotRepeatRawMessageThatFoundIncludes() {
+        ProblemText text = render(Problem.blocking(ProblemCode.K3S_PORT_TAKEN, Map.of("node", "node1"))
+                .withDetail("bind: address already in use"));
+        assertEquals("k3s reported: bind: address already in use", text.found());
+        assertEquals("", text.detail());
+    }
+
+    @Test
     void showsUnknownReferenceLiterally() {
         Problem invalidInput =
                 Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "@home", "required", "@shape.ipv4"));
         assertTrue(render(invalidInput).found().contains("@home"));
-        assertTrue(
-                render(invalidInput)
-                        .required()
-                        .toLowerCase(Locale.ENGLISH)
-                        .contains(ENGLISH.get("shape.ipv4").toLowerCase(Locale.ENGLISH)),
-                render(invalidInput).required());
+        assertEquals(
+                "Expected " + ENGLISH.get("shape.ipv4") + ".",
+                render(invalidInput).fix());
         assertTrue(
                 render(Problem.blocking(ProblemCode.FIELD_INVALID, Map.of("found", "a:b$1\\", "required", "{found}")))
                         .found()
@@ -61,8 +83,7 @@ class ProblemTextTest {
         ProblemText overlap = render(conflict(ConflictCode.OVERLAP, "@owner.pool", "@owner.vip"));
         assertNotEquals(overlap.title(), specific.title());
         assertNotEquals(overlap.found(), specific.found());
-        assertNotEquals(overlap.required(), specific.required());
-        assertNotEquals(overlap.why(), specific.why());
+
         assertNotEquals(overlap.fix(), specific.fix());
     }
 
@@ -87,7 +108,7 @@ class ProblemTextTest {
         Problem dynamic = Problem.warning(
                 ProblemCode.PREFLIGHT_ADDRESS_DYNAMIC, Map.of("node", "node1", "required", "192.168.1.11"));
         assertTrue(
-                render(dynamic).fix().contains("the page Network"),
+                render(dynamic).fix().contains("the Network page"),
                 render(dynamic).fix());
         assertFalse(render(dynamic.withArg("code", "command-line")).fix().contains("page"), "a terminal has none");
     }
@@ -107,9 +128,9 @@ class ProblemTextTest {
     void infoSeverityCanHaveOwnFix() {
         Map<String, String> node = Map.of("node", "node1");
         assertTrue(
-                render(Problem.info(ProblemCode.PREFLIGHT_REBOOT, node)).fix().contains("one machine after the other"));
+                render(Problem.info(ProblemCode.PREFLIGHT_REBOOT, node)).fix().contains("one node at a time"));
         assertEquals(
-                "Restart node1 first.",
+                "Reboot node1 first.",
                 render(Problem.warning(ProblemCode.PREFLIGHT_REBOOT, node)).fix());
     }
 
@@ -118,10 +139,10 @@ class ProblemTextTest {
     void infoFindingsMentionNoCheckbox(ProblemCode code) {
         Problem info = Problem.info(code, Map.of("node", "node1"));
         assertFalse(
-                render(info).fix().toLowerCase(Locale.ENGLISH).contains("tick this"),
+                render(info).fix().toLowerCase(Locale.ENGLISH).contains("accept this"),
                 render(info).fix());
         String german = ProblemText.of(info, Texts.forLocale(Locale.GERMAN)).fix();
-        assertFalse(german.toLowerCase(Locale.GERMAN).contains("haken sie"), german);
+        assertFalse(german.toLowerCase(Locale.GERMAN).contains("akzeptieren sie"), german);
     }
 
     @ParameterizedTest

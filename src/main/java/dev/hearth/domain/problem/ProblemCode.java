@@ -4,8 +4,8 @@ package dev.hearth.domain.problem;
 import java.util.Locale;
 
 /**
- * All problem types. The texts of each (title, found, required, why, fix) are in the {@code problems} bundle under
- * {@code problem.<id>.*}, and a test fails if any is missing. The comment on each constant lists its arguments.
+ * All problem types. The texts of each are in the {@code problems} bundle under {@code problem.<id>.*}. A test fails if
+ * title, found or fix is missing; required and why are optional. The comment on each constant lists its arguments.
  */
 public enum ProblemCode {
     // UI startup. Arguments: display; found.

@@ -92,7 +92,8 @@ public record PodFailure(String summary, Problem problem, boolean permanent) {
                         ? Optional.empty()
                         : Optional.of(crashLoopFailure(pod, container));
             case "CreateContainerConfigError", "CreateContainerError", "RunContainerError" ->
-                Optional.of(new PodFailure(reason, crashProblem(pod, container, reason, message), false));
+                Optional.of(new PodFailure(
+                        reason, crashProblem(pod, container, reason, message).withArg("code", "not-started"), false));
             default -> Optional.empty();
         };
     }

@@ -6,8 +6,14 @@ import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
+import java.util.Map;
 import java.util.Optional;
+import javafx.scene.control.ContextMenu;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.ContextMenuEvent;
+import javafx.scene.input.DataFormat;
 import javafx.scene.layout.Region;
 
 /** The line below a field, which shows its hint or its validation problem. */
@@ -48,11 +54,18 @@ final class FieldMessage extends Label {
         setText(text.map(ProblemText::title).orElse(hint));
         setVisible(!getText().isEmpty());
         setManaged(isVisible());
-        LazyTooltip.install(
-                this,
-                text.map(problemText -> problemText.found() + "\n" + problemText.why() + "\n" + problemText.fix())
-                        .orElse(""));
+        String message = text.map(problemText -> problemText.toPlainText(texts)).orElse("");
+        LazyTooltip.install(this, message);
+        setOnContextMenuRequested(message.isEmpty() ? null : event -> showCopyMenu(message, event));
         return text.map(problemText -> problemText.title() + ". " + problemText.fix())
                 .orElse(hint);
+    }
+
+    /** Offers Copy in a context menu, because a button would add a tab stop after every invalid field. */
+    private void showCopyMenu(String message, ContextMenuEvent event) {
+        MenuItem copy = new MenuItem(texts.get("copy.what", Map.of("what", texts.get("problem.message"))));
+        copy.setOnAction(action -> Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, message)));
+        new ContextMenu(copy).show(getScene().getWindow(), event.getScreenX(), event.getScreenY());
+        event.consume();
     }
 }

@@ -6,32 +6,29 @@ import dev.hearth.domain.problem.Severity;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Icon;
-import java.util.Map;
 import javafx.geometry.Insets;
 import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 
-/** Shows a problem in full: what was found, what is required, why it matters, and how to fix it. */
+/** Shows a problem in full, with its raw message, its fix and a Copy button. */
 public final class ProblemRow extends HBox {
     private final VBox column;
 
     public ProblemRow(Problem problem, Texts texts) {
         ProblemText text = ProblemText.of(problem, texts);
         String style = styleClass(problem.severity());
-        column = new CachingVBox(
-                3,
-                Labels.wrapping(text.title(), "h-strong"),
-                Labels.wrapping(Labels.withFullStop(text.found()) + " "
-                        + texts.get("problem.required", Map.of("required", Labels.withFullStop(text.required())))),
-                Labels.wrapping(text.why(), "h-muted", "h-small"),
-                Labels.wrapping(text.fix(), "h-fix"));
+        column = new CachingVBox(3, Labels.wrapping(text.title(), "h-strong"));
+        column.getChildren().addAll(ProblemViews.description(text, texts));
+        column.getChildren().add(Labels.wrapping(text.fix(), "h-fix"));
+        Button copy = ProblemViews.copyButton(
+                "problem-" + problem.code().id() + "-copy", () -> text.toPlainText(texts), texts);
         HBox.setHgrow(column, Priority.ALWAYS);
         setSpacing(10);
         setPadding(new Insets(10, 12, 10, 12));
         getStyleClass().addAll("h-problem", style + "-ground");
-        getChildren().addAll(icon(problem.severity()).create(style), column);
+        getChildren().addAll(icon(problem.severity()).create(style), column, copy);
         setAccessibleText(text.title() + ". " + text.found() + " " + text.fix());
     }
 

@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * @param facts non-empty facts, in display order
  * @param stallCause the problem that appears to stall it
  * @param problem the reason why it failed
- * @param rawOutput the raw output for the failure or the stall; may be empty
  */
 public record StepDetail(
         int ordinal,
@@ -25,8 +24,7 @@ public record StepDetail(
         boolean slow,
         List<Fact> facts,
         Optional<ProblemText> stallCause,
-        Optional<ProblemText> problem,
-        String rawOutput) {
+        Optional<ProblemText> problem) {
     public StepDetail {
         facts = List.copyOf(facts);
     }
@@ -45,8 +43,7 @@ public record StepDetail(
                         other.slow,
                         facts,
                         other.stallCause,
-                        other.problem,
-                        other.rawOutput));
+                        other.problem));
     }
 
     /** Returns a copy with a fact inserted before the others. */
@@ -59,8 +56,7 @@ public record StepDetail(
                 slow,
                 Stream.concat(Stream.of(fact), facts.stream()).toList(),
                 stallCause,
-                problem,
-                rawOutput);
+                problem);
     }
 
     /**

@@ -100,11 +100,9 @@ public final class StepDetailFactory {
                 isSlow(info, state, now),
                 facts,
                 state.currentSuspectedCause().map(problem -> ProblemText.of(problem, labels.texts())),
-                state.problem().map(this::withCurrentLockState).map(problem -> ProblemText.of(problem, labels.texts())),
                 state.problem()
-                        .or(state::currentSuspectedCause)
-                        .map(Problem::detail)
-                        .orElse(""));
+                        .map(this::withCurrentLockState)
+                        .map(problem -> ProblemText.of(problem, labels.texts())));
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.control.UncachedScrollPane;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.graph.PlanLabels;
@@ -100,8 +101,8 @@ public final class StepDetailPane extends UncachedScrollPane {
             slow.setGraphic(Icon.WARNING.create("h-warn"));
             content.getChildren().add(slow);
         }
-        step.stallCause().ifPresent(cause -> content.getChildren().add(stallCard(cause, step.rawOutput())));
-        step.problem().ifPresent(problem -> content.getChildren().add(failureCard(problem, step.rawOutput())));
+        step.stallCause().ifPresent(cause -> content.getChildren().add(stallCard(cause)));
+        step.problem().ifPresent(problem -> content.getChildren().add(failureCard(problem)));
         for (StepDetail.Fact fact : step.facts()) {
             Label name = label(texts().get("run.fact." + fact.kind()), "run-fact-name");
             Label text = label(fact.text(), fact.verbatim() ? "h-mono" : "run-fact", "h-small");
@@ -112,38 +113,39 @@ public final class StepDetailPane extends UncachedScrollPane {
     }
 
     /** Creates a low-key card, because the stall may be temporary and the run keeps waiting. */
-    private Node stallCard(ProblemText cause, String rawOutput) {
+    private Node stallCard(ProblemText cause) {
         Label title = label(cause.title(), "h-strong");
         title.setGraphic(Icon.WARNING.create("h-warn"));
         title.setId("run-hint-title");
         VBox card = new CachingVBox(
                 7,
                 label(texts().get("run.hint"), "run-fact-name"),
-                title,
-                label(cause.found(), "run-fact"),
-                section("fix", cause.fix()),
-                label(texts().get("run.hint.waits"), "h-muted", "h-small"));
-        addRawOutput(card, rawOutput);
+                ProblemViews.withCopyButton(title, "run-hint-copy", () -> cause.toPlainText(texts()), texts()),
+                label(cause.found(), "run-fact"));
+        addRawOutput(card, cause.detail());
+        addSection(card, "fix", cause.fix());
+        card.getChildren().add(label(texts().get("run.hint.waits"), "h-muted", "h-small"));
         card.setId("run-hint");
         card.getStyleClass().add("run-hint");
         return card;
     }
 
-    private Node failureCard(ProblemText problem, String rawOutput) {
+    private Node failureCard(ProblemText problem) {
         Label title = label(problem.title(), "h-strong", "h-failed");
         title.setGraphic(Icon.ERROR.create("h-failed"));
         title.setId("run-problem-title");
-        VBox card = new CachingVBox(7, title, label(problem.found(), "run-fact"));
+        VBox card = new CachingVBox(
+                7,
+                ProblemViews.withCopyButton(title, "run-problem-copy", () -> problem.toPlainText(texts()), texts()),
+                label(problem.found(), "run-fact"));
         card.setId("run-problem");
         card.getStyleClass().add("run-problem");
         // Keep the buttons visible without scrolling, because they appear nowhere else while the card is shown.
         card.getChildren().addAll(failureActions.get());
-        card.getChildren()
-                .addAll(
-                        section("fix", problem.fix()),
-                        section("required", problem.required()),
-                        section("why", problem.why()));
-        addRawOutput(card, rawOutput);
+        addRawOutput(card, problem.detail());
+        addSection(card, "fix", problem.fix());
+        addSection(card, "required", problem.required());
+        addSection(card, "why", problem.why());
         VBox.setVgrow(card, Priority.NEVER);
         return card;
     }
@@ -158,8 +160,12 @@ public final class StepDetailPane extends UncachedScrollPane {
         }
     }
 
-    private Node section(String key, String text) {
-        return new CachingVBox(1, label(texts().get("run.problem." + key), "run-fact-name"), label(text, "run-fact"));
+    private void addSection(VBox card, String key, String text) {
+        if (!text.isEmpty()) {
+            card.getChildren()
+                    .add(new CachingVBox(
+                            1, label(texts().get("run.problem." + key), "run-fact-name"), label(text, "run-fact")));
+        }
     }
 
     private static Label label(String text, String... classes) {

@@ -11,6 +11,7 @@ import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextField;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
+import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.nio.file.Path;
@@ -30,10 +31,14 @@ final class ProblemDialog {
     static ModalDialog of(Problem problem, Texts texts, DesktopIntegration desktop, Runnable close) {
         ProblemText text = ProblemText.of(problem, texts);
         Button continueButton = Buttons.of("problem-go-on", Icon.RUN, texts.get("fault.go-on"), close, Styles.ACCENT);
-        HBox buttons = new HBox(8, Labels.spacer(), continueButton);
+        HBox buttons = new HBox(
+                8,
+                ProblemViews.copyButton("problem-copy", () -> text.toPlainText(texts), texts),
+                Labels.spacer(),
+                continueButton);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        Card card = new Card(
-                Icon.ERROR, text.title(), Labels.wrapping(text.found()), Labels.wrapping(text.why(), "h-muted"));
+        Card card = new Card(Icon.ERROR, text.title());
+        card.getChildren().addAll(ProblemViews.description(text, texts));
         Optional.ofNullable(
                         problem.code() == ProblemCode.HEARTH_FAULT
                                 ? problem.args().get("path")
@@ -45,7 +50,7 @@ final class ProblemDialog {
                                     "problem-report", texts.get("fault.report"), file.toString(), texts));
                     buttons.getChildren()
                             .add(
-                                    1,
+                                    2,
                                     Buttons.of(
                                             "problem-folder",
                                             Icon.OPEN,

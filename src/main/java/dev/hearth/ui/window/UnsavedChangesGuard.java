@@ -11,6 +11,7 @@ import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.Labels;
 import dev.hearth.ui.control.ModalDialog;
+import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.fx.Icon;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -78,13 +79,10 @@ final class UnsavedChangesGuard {
                 Buttons.of("unsaved-lose", Icon.REMOVE, texts.get("unsaved.lose"), close, Styles.FLAT, Styles.DANGER);
         FlowPane buttons = new FlowPane(8, 8, discard, keepOpen, saveElsewhere, retry);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        Card card = new Card(
-                Icon.ERROR,
-                texts.get("unsaved.title"),
-                Labels.wrapping(text.found()),
-                Labels.wrapping(text.why(), "h-muted"),
-                Labels.wrapping(text.fix(), "h-fix"),
-                buttons);
+        Card card = new Card(Icon.ERROR, texts.get("unsaved.title"))
+                .withHeaderControls(ProblemViews.copyButton("unsaved-copy", () -> text.toPlainText(texts), texts));
+        card.getChildren().addAll(ProblemViews.description(text, texts));
+        card.getChildren().addAll(Labels.wrapping(text.fix(), "h-fix"), buttons);
         card.setSpacing(14);
         card.getStyleClass().add("h-trouble");
         return new ModalDialog("unsaved-dialog", card, retry, root::hide);

@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.i18n.ProblemText;
+import dev.hearth.i18n.Texts;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.provision.context.FakeCluster;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -75,6 +78,16 @@ class PodFailureTest {
         assertEquals(message, failure.problem().detail());
         assertEquals(permanent, failure.permanent());
         assertEquals(reason + " docker.io/library/traefik:v3", failure.summary());
+    }
+
+    @Test
+    void doesNotReportConfigErrorAsCrashLoop() throws Exception {
+        putPod(
+                "a",
+                "traefik",
+                "{containerStatuses: [{name: traefik, restartCount: 0, state: {waiting: {reason: CreateContainerConfigError}}}]}");
+        ProblemText text = ProblemText.of(diagnose().orElseThrow().problem(), Texts.forLocale(Locale.ENGLISH));
+        assertEquals("Container traefik cannot start (CreateContainerConfigError)", text.title());
     }
 
     @Test

@@ -29,8 +29,7 @@ class StepDetailPaneIT {
                 false,
                 List.of(new StepDetail.Fact("changes", "a line\n".repeat(60), false)),
                 Optional.empty(),
-                Optional.empty(),
-                "");
+                Optional.empty());
     }
 
     @Test

@@ -127,7 +127,7 @@ class PracticeMenuIT {
                     "The DNS credential may look but not change. Rehearse the practice key on DNS & certificates.",
                     guideText(app));
             fire(app, "rehearse");
-            awaitGuideNamesProblem(app, "The credential lacks a permission at Amazon Route 53");
+            awaitGuideNamesProblem(app, "Access denied by Amazon Route 53: missing permission");
             fire(app, "story-mend");
             assertEquals(TEXTS.get("story.mended"), guideText(app));
         }
@@ -140,8 +140,7 @@ class PracticeMenuIT {
             choose(app, "mishap-acme-rate-limit");
             Workbench.PreparedPlan prepared = app.plan();
             Fx.run(() -> app.window().session().startRun(prepared));
-            awaitGuideNamesProblem(
-                    app, "The certificate authority gives no more certificates for home.example.com now");
+            awaitGuideNamesProblem(app, "ACME rate limit reached for home.example.com");
             fire(app, "story-mend");
             assertEquals(TEXTS.get("story.mended"), guideText(app));
         }
@@ -158,7 +157,7 @@ class PracticeMenuIT {
             fire(app, "git-test");
             Fx.await("it is asked about", () -> app.scene().lookup("#host-key-refuse") != null);
             fire(app, "host-key-refuse");
-            awaitGuideNamesProblem(app, "The Git host shows another key than before");
+            awaitGuideNamesProblem(app, "The SSH host key of the Git host has changed");
         }
     }
 

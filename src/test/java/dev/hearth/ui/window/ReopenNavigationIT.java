@@ -141,7 +141,7 @@ class ReopenNavigationIT {
         Screenshots.takeInBothThemes(popup, "problem-list", theme -> {});
         assertEquals(
                 List.of(
-                        "The gateway: outside of the subnet",
+                        "The gateway is outside the subnet",
                         "The DHCP range and the pool overlap",
                         "The shared address and node2 overlap"),
                 Fx.get(() -> count.getItems().stream().map(MenuItem::getText).toList()));

@@ -113,10 +113,7 @@ final class DnsCredentialTestCard extends CachingVBox {
         state.observations().forEach(observation -> result.getChildren().add(nameServerRow(observation, running)));
         state.result().ifPresent(this::addResultDetails);
         state.problem().ifPresent(problem -> result.getChildren().add(new ProblemRow(problem, texts)));
-        state.problem()
-                .filter(problem -> !problem.detail().isBlank())
-                .ifPresent(problem ->
-                        result.getChildren().add(Labels.wrapping(problem.detail(), "h-mono", "h-small", "h-muted")));
+
         updateAge();
     }
 

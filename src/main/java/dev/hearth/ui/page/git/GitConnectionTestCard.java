@@ -108,12 +108,7 @@ final class GitConnectionTestCard extends CachingVBox {
                         texts.get(model.isResultCurrent() ? "git.test.failed" : "git.test.stale"));
         }
         state.contents().ifPresent(this::addContents);
-        state.problem().ifPresent(problem -> {
-            result.getChildren().add(new ProblemRow(problem, texts));
-            if (!problem.detail().isBlank()) {
-                result.getChildren().add(Labels.wrapping(problem.detail(), "h-mono", "h-small", "h-muted"));
-            }
-        });
+        state.problem().ifPresent(problem -> result.getChildren().add(new ProblemRow(problem, texts)));
         updateAge();
     }
 

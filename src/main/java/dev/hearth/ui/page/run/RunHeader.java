@@ -6,6 +6,7 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.EscapeKey;
 import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.steps.StepDetail;
 import java.util.function.BooleanSupplier;
@@ -77,9 +78,11 @@ final class RunHeader extends CachingVBox {
         bar.getStyleClass().add("run-progress");
         Label notice = label("run-notice", "h-small");
         notice.textProperty().bind(model.noticeProperty());
-        notice.visibleProperty().bind(notice.textProperty().isNotEmpty());
-        notice.managedProperty().bind(notice.visibleProperty());
-        getChildren().addAll(top, question, bar, activity, notice);
+        HBox noticeRow = ProblemViews.withCopyButton(
+                notice, "run-notice-copy", notice::getText, model.labels().texts());
+        noticeRow.visibleProperty().bind(notice.textProperty().isNotEmpty());
+        noticeRow.managedProperty().bind(noticeRow.visibleProperty());
+        getChildren().addAll(top, question, bar, activity, noticeRow);
         model.phaseProperty().subscribe(this::show);
         model.detailProperty().subscribe(this::updateRetryButtons);
     }

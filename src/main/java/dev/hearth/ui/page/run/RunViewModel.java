@@ -327,8 +327,7 @@ public final class RunViewModel implements PageModel {
     }
 
     private void showNotice(Problem problem) {
-        ProblemText text = ProblemText.of(problem, labels.texts());
-        notice.set(text.found() + " " + text.fix());
+        notice.set(ProblemText.of(problem, labels.texts()).toParagraph());
     }
 
     /** Returns a report of the run so far with secrets masked, or empty if there is no run. */

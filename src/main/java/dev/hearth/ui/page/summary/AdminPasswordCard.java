@@ -3,7 +3,6 @@ package dev.hearth.ui.page.summary;
 
 import atlantafx.base.theme.Styles;
 import dev.hearth.domain.secret.Secret;
-import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
@@ -11,6 +10,7 @@ import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.CopyableTextField;
 import dev.hearth.ui.control.IconText;
 import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemRow;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
 import java.util.Optional;
@@ -105,14 +105,9 @@ final class AdminPasswordCard extends CachingVBox {
                                         Styles.DANGER)));
             case DELETED -> List.of(new IconText(Icon.OK, "h-done", texts.get("done.password.deleted"), "h-small"));
             case FAILED ->
-                List.of(new IconText(
-                        Icon.ERROR,
-                        "h-failed",
-                        state.problem()
-                                .map(problem -> ProblemText.of(problem, texts))
-                                .map(text -> text.found() + " " + text.fix())
-                                .orElse(""),
-                        "h-small"));
+                state.problem().stream()
+                        .<Node>map(problem -> new ProblemRow(problem, texts))
+                        .toList();
         };
     }
 

@@ -7,6 +7,7 @@ import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
 import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.control.UncachedScrollPane;
 import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.Icon;
@@ -160,7 +161,11 @@ public final class SummaryPage implements WizardPage {
             case FAILED ->
                 new CachingVBox(
                         8,
-                        mergeResultLabel(Icon.ERROR.create("h-failed")),
+                        ProblemViews.withCopyButton(
+                                mergeResultLabel(Icon.ERROR.create("h-failed")),
+                                "done-merged-copy",
+                                model.mergeMessageProperty()::get,
+                                texts),
                         button("done-merge-again", "done.merge.again", Icon.RETRY, model::checkKubeconfig));
         };
     }

@@ -263,7 +263,7 @@ public final class SummaryViewModel implements PageModel {
     private void onMergeFailed(Problem problem) {
         ProblemText problemText = ProblemText.of(problem, texts);
         ui.execute(() -> {
-            mergeMessage.set(problemText.found() + " " + problemText.fix());
+            mergeMessage.set(problemText.toParagraph());
             mergeState.set(MergeState.FAILED);
         });
     }

@@ -55,7 +55,7 @@ class LogPaneIT {
                 "it is said",
                 () -> stage.getScene().getRoot().lookupAll("#run-log .list-cell").stream()
                         .anyMatch(cell -> String.valueOf(((ListCell<?>) cell).getText())
-                                .endsWith(" Failed node1/connect: 192.168.5.11 does not answer")));
+                                .endsWith(" Failed node1/connect: 192.168.5.11 is unreachable over SSH")));
         Fx.run(stage::close);
     }
 

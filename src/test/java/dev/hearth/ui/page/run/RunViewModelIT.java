@@ -180,7 +180,8 @@ class RunViewModelIT {
         assertEquals(
                 texts.get("problem.step-timeout.title"),
                 detail.problem().orElseThrow().title());
-        assertTrue(detail.rawOutput().startsWith("x509"));
+        assertTrue(
+                detail.stallCause().or(detail::problem).orElseThrow().detail().startsWith("x509"));
         model.select(scenario.ordinal("node3/join-server"));
         assertEquals(
                 "Join as a server, node2", fact(model.detailProperty().get().orElseThrow(), "blocked"));

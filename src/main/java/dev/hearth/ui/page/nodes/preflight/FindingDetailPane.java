@@ -11,6 +11,7 @@ import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.CopyableTextArea;
 import dev.hearth.ui.control.Labels;
+import dev.hearth.ui.control.ProblemViews;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,15 +52,23 @@ final class FindingDetailPane extends CachingVBox {
                 : findings.stream().map(this::foundText).collect(Collectors.joining("\n"));
         String required = problemTexts.stream()
                 .map(ProblemText::required)
+                .filter(part -> !part.isEmpty())
                 .map(Labels::withFullStop)
                 .distinct()
                 .collect(Collectors.joining(" "));
-        getChildren()
-                .addAll(
-                        Labels.wrapping((problemTexts.size() == 1 ? Labels.withFullStop(found) : found)
-                                + (problemTexts.size() == 1 ? " " : "\n")
-                                + texts.get("problem.required", Map.of("required", required))),
-                        Labels.wrapping(text.why(), "h-muted", "h-small"));
+        // The commands for a custom firewall get a text area of their own below.
+        String detail = findings.stream()
+                .flatMap(finding -> Optional.ofNullable(finding.problem()).stream())
+                .filter(problem -> problem.code() != ProblemCode.PREFLIGHT_FIREWALL_BY_HAND)
+                .map(problem -> ProblemText.of(problem, texts).detail())
+                .filter(part -> !part.isEmpty())
+                .distinct()
+                .collect(Collectors.joining("\n"));
+        ProblemText merged = new ProblemText(text.title(), found, detail, required, text.why(), text.fix());
+        CachingVBox description = new CachingVBox(2);
+        description.getChildren().addAll(ProblemViews.description(merged, texts));
+        String copyId = "finding-" + findings.getFirst().id().replace('/', '-').replace('.', '-') + "-copy";
+        getChildren().add(ProblemViews.withCopyButton(description, copyId, () -> merged.toPlainText(texts), texts));
         if (!text.fix().isBlank()) {
             getChildren().add(hideWhenRemediated(Labels.wrapping(text.fix(), "h-fix"), findings, model));
         }
