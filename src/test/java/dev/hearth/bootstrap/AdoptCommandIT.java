@@ -51,7 +51,7 @@ class AdoptCommandIT extends AbstractCommandTest {
                         "--user",
                         "homelab"),
                 this::output);
-        assertTrue(out.toString().contains("Hearth created this cluster"), this::output);
+        assertTrue(out.toString().contains("Hearth built this cluster"), this::output);
         assertFalse(Files.readString(importedPlan).contains("adopted"), () -> read(importedPlan));
         assertTrue(Files.readString(importedPlan).contains("http://192.168.5.9:5000"), () -> read(importedPlan));
         assertEquals(ExitCodes.OK, run("status", importedPlan.toString(), "--steps"), this::output);

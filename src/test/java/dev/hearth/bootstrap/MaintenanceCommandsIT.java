@@ -542,7 +542,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         Files.writeString(Path.of(plan), before);
         assertEquals(
                 ExitCodes.FINDINGS, run("add-node", plan, "--name", "node5", "--host", "192.168.5.14"), this::output);
-        assertTrue(err.toString().contains("In the cluster: node4 192.168.5.14"), this::output);
+        assertTrue(err.toString().contains("conflicts with node4 192.168.5.14"), this::output);
         assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
         assertFalse(output().contains("changes on node1"), "it is not even looked further");
     }

@@ -67,7 +67,7 @@ class ReaddressedNetworkIT extends AbstractCommandTest {
 
         assertEquals(ExitCodes.FAILED, run("repair", plan), this::output);
         assertTrue(
-                err.toString().contains("etcd knows node1 192.168.5.31, node2 192.168.5.32, node3 192.168.5.33.")
+                err.toString().contains("etcd has node1 192.168.5.31, node2 192.168.5.32, node3 192.168.5.33, but")
                         && err.toString().contains("now@node1"),
                 this::output);
         assertEquals(

@@ -75,7 +75,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                     this::output);
             assertEquals(
                     each.getValue() == ExitCodes.CHANGES,
-                    err.toString().contains("has older: plan.yaml"),
+                    err.toString().contains(": plan.yaml."),
                     err::toString);
         }
         Files.delete(draft);

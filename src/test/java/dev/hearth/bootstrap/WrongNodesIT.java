@@ -46,7 +46,7 @@ class WrongNodesIT extends AbstractCommandTest {
         for (String commandLine : MUTATING_COMMANDS) {
             assertRefused(commandLine, HOST_KEY_CHANGED);
             assertFalse(
-                    err.toString().contains("shared address"), "it answers for that, and is not asked: " + output());
+                    err.toString().contains("virtual IP"), "it answers for that, and is not asked: " + output());
         }
         assertEquals(ExitCodes.DEGRADED, runWithNewConnections("status --steps"), this::output);
         assertTrue(err.toString().contains(HOST_KEY_CHANGED), this::output);
@@ -72,7 +72,7 @@ class WrongNodesIT extends AbstractCommandTest {
                 runWithNewConnections(
                         "repair --host-key nod1=" + hostKeyOption(1).substring(6)),
                 this::output);
-        assertTrue(err.toString().contains("One of: node1, 192.168.5.11, node2, 192.168.5.12."), this::output);
+        assertTrue(err.toString().contains("Its nodes are: node1, 192.168.5.11, node2, 192.168.5.12."), this::output);
         assertEquals(ExitCodes.USAGE, runWithNewConnections("repair --host-key node1"), this::output);
         assertEquals(
                 List.of("SHA256:another"),

@@ -179,7 +179,7 @@ class PreflightChecksTest {
         assertEquals(code, Objects.requireNonNull(found.problem()).code());
         String fix = ProblemText.of(Objects.requireNonNull(found.problem()), Texts.forLocale(Locale.ENGLISH))
                 .fix();
-        assertTrue(!found.found().isEmpty() && (status == Status.SHOULD_FIX || !fix.contains("tick this")), fix);
+        assertTrue(!found.found().isEmpty() && (status == Status.SHOULD_FIX || !fix.contains("accept this")), fix);
     }
 
     @ParameterizedTest
