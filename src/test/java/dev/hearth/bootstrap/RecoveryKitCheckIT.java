@@ -73,10 +73,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                     each.getValue(),
                     run("kit", "check", folder.resolve("older.age").toString(), plan),
                     this::output);
-            assertEquals(
-                    each.getValue() == ExitCodes.CHANGES,
-                    err.toString().contains(": plan.yaml."),
-                    err::toString);
+            assertEquals(each.getValue() == ExitCodes.CHANGES, err.toString().contains(": plan.yaml."), err::toString);
         }
         Files.delete(draft);
 

@@ -45,8 +45,7 @@ class WrongNodesIT extends AbstractCommandTest {
                         new SshHostKey("ssh-ed25519", "AAAA", "SHA256:another", SshHostKey.Trust.UNKNOWN, List.of()));
         for (String commandLine : MUTATING_COMMANDS) {
             assertRefused(commandLine, HOST_KEY_CHANGED);
-            assertFalse(
-                    err.toString().contains("virtual IP"), "it answers for that, and is not asked: " + output());
+            assertFalse(err.toString().contains("virtual IP"), "it answers for that, and is not asked: " + output());
         }
         assertEquals(ExitCodes.DEGRADED, runWithNewConnections("status --steps"), this::output);
         assertTrue(err.toString().contains(HOST_KEY_CHANGED), this::output);

@@ -31,13 +31,10 @@ final class ProblemDialog {
     static ModalDialog of(Problem problem, Texts texts, DesktopIntegration desktop, Runnable close) {
         ProblemText text = ProblemText.of(problem, texts);
         Button continueButton = Buttons.of("problem-go-on", Icon.RUN, texts.get("fault.go-on"), close, Styles.ACCENT);
-        HBox buttons = new HBox(
-                8,
-                ProblemViews.copyButton("problem-copy", () -> text.toPlainText(texts), texts),
-                Labels.spacer(),
-                continueButton);
+        HBox buttons = new HBox(8, Labels.spacer(), continueButton);
         buttons.setAlignment(Pos.CENTER_RIGHT);
-        Card card = new Card(Icon.ERROR, text.title());
+        Card card = new Card(Icon.ERROR, text.title())
+                .withHeaderControls(ProblemViews.copyButton("problem-copy", () -> text.toPlainText(texts), texts));
         card.getChildren().addAll(ProblemViews.description(text, texts));
         Optional.ofNullable(
                         problem.code() == ProblemCode.HEARTH_FAULT
@@ -50,7 +47,7 @@ final class ProblemDialog {
                                     "problem-report", texts.get("fault.report"), file.toString(), texts));
                     buttons.getChildren()
                             .add(
-                                    2,
+                                    1,
                                     Buttons.of(
                                             "problem-folder",
                                             Icon.OPEN,
