@@ -40,7 +40,7 @@ public record RepositoryContents(
         /** Hearth wrote the branch for another cluster. */
         ANOTHER,
         /** A branch dedicated to Hearth, such as {@code hearth/home}, beside other branches. */
-        DEDICATED_BRANCH_PREFIX,
+        OWN,
         /** The repository has branches, but not the requested one. */
         BRANCH_MISSING,
         /** The branch has files that were not created by Hearth. */
@@ -60,7 +60,7 @@ public record RepositoryContents(
         } else if (files.contains(GitOwnershipMarker.FILE)) {
             return Ownership.OURS;
         } else if (branch.startsWith(DEDICATED_BRANCH_PREFIX)) {
-            return Ownership.DEDICATED_BRANCH_PREFIX;
+            return Ownership.OWN;
         } else if (!heads.containsKey(branch)) {
             return Ownership.BRANCH_MISSING;
         }

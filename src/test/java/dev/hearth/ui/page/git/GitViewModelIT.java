@@ -251,7 +251,7 @@ class GitViewModelIT {
         assertEquals(
                 "hearth/" + draft.get().name(), draft.get().platform().git().branch());
         assertEquals(
-                Ownership.DEDICATED_BRANCH_PREFIX,
+                Ownership.OWN,
                 page.connectionTest()
                         .stateProperty()
                         .get()
