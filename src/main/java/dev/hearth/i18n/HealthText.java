@@ -55,9 +55,9 @@ public final class HealthText {
         }
         String unreadyComponents = health.workloads().entrySet().stream()
                 .filter(each -> each.getValue().ready() < each.getValue().total())
-                .map(Map.Entry::getKey)
-                .sorted()
-                .map(component -> texts.get("component." + component))
+                .sorted(Map.Entry.comparingByKey())
+                .map(each -> texts.get("component." + each.getKey()) + " ("
+                        + String.join(", ", each.getValue().notReady()) + ")")
                 .collect(Collectors.joining(", "));
         if (!unreadyComponents.isEmpty()) {
             lines.add(texts.get("health.pods", Map.of("components", unreadyComponents)));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * concatenated.
  */
 public final class Texts {
-    private static final List<String> BUNDLES = List.of("ui", "steps", "problems", "evidence");
+    private static final List<String> BUNDLES = List.of("ui", "components", "steps", "problems", "evidence");
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9-]*)(?:\\|([^|{}]*)\\|([^|{}]*))?}");
     private final List<ResourceBundle> bundles;

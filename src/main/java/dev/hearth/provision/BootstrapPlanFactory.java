@@ -13,23 +13,20 @@ import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
-import dev.hearth.manifest.ArgoCdManifests;
-import dev.hearth.manifest.MetalLbManifests;
 import dev.hearth.provision.argocd.ArgoCdSteps;
-import dev.hearth.provision.certmanager.CertManagerSteps;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.ImageSource;
+import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.context.ExternalServices;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptLabels;
 import dev.hearth.provision.export.ShellScriptWriter;
-import dev.hearth.provision.k3s.ControlPlaneSteps;
-import dev.hearth.provision.metallb.MetalLbSteps;
 import dev.hearth.provision.recovery.RecoverySteps;
 import dev.hearth.provision.remediation.RemediationSteps;
-import dev.hearth.provision.sealedsecrets.SealedSecretsSteps;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepIds;
-import dev.hearth.provision.traefik.TraefikSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +42,18 @@ public final class BootstrapPlanFactory {
     private BootstrapPlanFactory() {}
 
     public static Plan plan(ClusterSpec spec, Releases releases, StepPorts basePorts, ExternalServices services) {
-        return Plan.of(createSteps(spec, releases, basePorts, services, false), spec.order() == StepOrder.KEEP);
+        return plan(Components.ALL, spec, releases, basePorts, services);
+    }
+
+    /** Returns the plan for the given components. */
+    public static Plan plan(
+            Components components,
+            ClusterSpec spec,
+            Releases releases,
+            StepPorts basePorts,
+            ExternalServices services) {
+        return Plan.of(
+                createSteps(components, spec, releases, basePorts, services, false), spec.order() == StepOrder.KEEP);
     }
 
     /** Returns the same plan for an existing cluster. It changes nothing if no cluster is found. */
@@ -55,7 +63,7 @@ public final class BootstrapPlanFactory {
                         Stream.of(StepIds.DETECT_CLUSTER))
                 .collect(Collectors.toSet());
         String servers = spec.servers().stream().map(NodeSpec::name).collect(Collectors.joining(", "));
-        List<Step> steps = createSteps(spec, releases, basePorts, services, true).stream()
+        List<Step> steps = createSteps(Components.ALL, spec, releases, basePorts, services, true).stream()
                 .<Step>map(step -> new RequireExistingClusterStep(step, probeSteps, servers))
                 .toList();
         return Plan.of(steps, spec.order() == StepOrder.KEEP);
@@ -97,72 +105,54 @@ public final class BootstrapPlanFactory {
     }
 
     private static List<Step> createSteps(
+            Components components,
             ClusterSpec spec,
             Releases releases,
             StepPorts basePorts,
             ExternalServices services,
             boolean requireExisting) {
-        List<Step> steps = new ArrayList<>(RemediationSteps.prependTo(
-                spec, ControlPlaneSteps.steps(spec, releases, basePorts), requireExisting, basePorts));
-        PlatformSpec platform = spec.platform();
-        if (platform != null) {
-            StepPorts ports = basePorts.withGitOps(ArgoCdSteps.gitOpsRepository(spec, platform, services));
-            RecoveryStorage storage = services.recoveryStorage();
-            steps.replaceAll(step -> step.info().id().equals(StepIds.DETECT_CLUSTER)
-                    ? RecoverySteps.withKitPrecheck(step, spec, platform, ports, storage)
-                    : step);
-            steps.add(new DownloadManifestsStep(releases, platform.highAvailability(), ports));
-            steps.addAll(imagePullSteps(spec, platform, releases, ports));
-            steps.addAll(SealedSecretsSteps.steps(spec, platform, releases, StepIds.VERIFY, ports, storage));
-            steps.add(RecoverySteps.initialKitStep(spec, platform, ports, storage));
-            steps.addAll(
-                    CertManagerSteps.steps(spec, platform, releases, PlatformStepIds.RECOVERY_KIT, ports, services));
-            steps.addAll(MetalLbSteps.steps(
-                    spec,
-                    releases,
-                    edgesWithoutCertificate(spec, PlatformStepIds.CERTIFICATE, PlatformStepIds.CERT_MANAGER_WEBHOOK),
-                    ports));
-            steps.addAll(TraefikSteps.steps(spec, platform, releases, PlatformStepIds.ADDRESS_POOLS, ports));
-            steps.addAll(ArgoCdSteps.steps(
-                    spec,
-                    platform,
-                    releases,
-                    edgesWithoutCertificate(
-                            spec, PlatformStepIds.HTTPS, PlatformStepIds.TRAEFIK_ADDRESS, PlatformStepIds.ROUTES),
-                    ports,
-                    services,
-                    steps));
-            steps.add(RecoverySteps.completeKitStep(
-                    spec, platform, List.of(PlatformStepIds.CERTIFICATE), ports, storage));
+        List<Component> planned = components.planned(spec, releases);
+        List<GitOpsApplication> applications = planned.stream()
+                .flatMap(component -> component.application().stream())
+                .toList();
+        List<Step> steps = new ArrayList<>();
+        List<Edge> after = List.of();
+        for (Component component :
+                planned.stream().filter(Component::isControlPlane).toList()) {
+            steps.addAll(component.steps(
+                    new InstallContext(spec, releases, basePorts, services, after, steps, applications)));
+            after = component.completionEdges(spec);
         }
+        steps = new ArrayList<>(RemediationSteps.prependTo(spec, steps, requireExisting, basePorts));
+        PlatformSpec platform = spec.platform();
+        if (platform == null) {
+            return steps;
+        }
+
+        StepPorts ports = basePorts.withGitOps(ArgoCdSteps.gitOpsRepository(spec, platform, services));
+        RecoveryStorage storage = services.recoveryStorage();
+        steps.replaceAll(step -> step.info().id().equals(StepIds.DETECT_CLUSTER)
+                ? RecoverySteps.withKitPrecheck(step, spec, platform, ports, storage)
+                : step);
+        steps.add(new DownloadManifestsStep(releases, platform.highAvailability(), ports));
+        steps.addAll(imagePullSteps(
+                spec,
+                planned.stream()
+                        .flatMap(component -> component.prePulledImages(platform, releases).stream())
+                        .toList(),
+                ports));
+        for (Component component :
+                planned.stream().filter(each -> !each.isControlPlane()).toList()) {
+            steps.addAll(
+                    component.steps(new InstallContext(spec, releases, ports, services, after, steps, applications)));
+            after = component.completionEdges(spec);
+        }
+        steps.add(RecoverySteps.completeKitStep(spec, platform, List.of(PlatformStepIds.CERTIFICATE), ports, storage));
         return steps;
     }
 
-    /**
-     * Returns the recommended-order edges for a component that works without a certificate. A CA may refuse to issue
-     * one for days.
-     *
-     * @param certificateStep the step that is waited for but need not succeed
-     * @param required the steps that must succeed
-     */
-    private static List<Edge> edgesWithoutCertificate(ClusterSpec spec, StepId certificateStep, StepId... required) {
-        Edge certificateEdge = spec.order() == StepOrder.KEEP
-                ? Edge.ordering(certificateStep, "order")
-                : Edge.recommended(certificateStep, "order");
-        return Stream.concat(
-                        Stream.of(required).map(step -> Edge.recommended(step, "order")), Stream.of(certificateEdge))
-                .toList();
-    }
-
     /** Returns one pre-pull step per node. Each node pulls images while the others join. */
-    private static List<Step> imagePullSteps(
-            ClusterSpec spec, PlatformSpec platform, Releases releases, StepPorts ports) {
-        List<PullImagesStep.ImageSource> sources = List.of(
-                new PullImagesStep.ImageSource(
-                        releases.component("metallb").file("manifest"), MetalLbManifests.NAMESPACE),
-                new PullImagesStep.ImageSource(
-                        releases.component("argo-cd").file(platform.highAvailability() ? "ha" : "manifest"),
-                        ArgoCdManifests.NAMESPACE));
+    private static List<Step> imagePullSteps(ClusterSpec spec, List<ImageSource> sources, StepPorts ports) {
         return spec.nodes().stream()
                 .<Step>map(node -> new PullImagesStep(
                         spec,

@@ -5,7 +5,6 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
@@ -18,8 +17,8 @@ import dev.hearth.manifest.WorkloadImages;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.NodeClient;
 import dev.hearth.node.NodeCommands;
-import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.component.ImageSource;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.UpstreamManifests;
@@ -44,19 +43,6 @@ public final class PullImagesStep implements Step {
     private final StepId runtimeReady;
     private final List<ImageSource> sources;
     private final StepPorts ports;
-
-    /**
-     * An upstream manifest whose images are pulled.
-     *
-     * @param namespace the default for objects without a namespace
-     */
-    public record ImageSource(ReleaseFile manifest, String namespace) {
-        private List<KubernetesManifest> workloads(ArtifactRepository artifacts)
-                throws ProblemException, InterruptedException {
-            return new UpstreamManifests(artifacts, manifest)
-                    .manifests(namespace, files -> WorkloadImages.filterWorkloads(files.getFirst(), namespace));
-        }
-    }
 
     /**
      * Creates the step.
@@ -124,7 +110,10 @@ public final class PullImagesStep implements Step {
                 .objects();
         Set<String> required = new TreeSet<>();
         for (ImageSource source : sources) {
-            List<KubernetesManifest> workloads = source.workloads(ports.artifacts());
+            List<KubernetesManifest> workloads = new UpstreamManifests(ports.artifacts(), source.manifest())
+                    .manifests(
+                            source.namespace(),
+                            files -> WorkloadImages.filterWorkloads(files.getFirst(), source.namespace()));
             if (!isInstalled(workloads, objects)) {
                 required.addAll(WorkloadImages.of(workloads.stream()
                                 .map(YamlDocuments::mutableContent)

@@ -40,7 +40,7 @@ public final class SimulatorFixtures {
     private SimulatorFixtures() {}
 
     /** Returns the simulated services outside the nodes and the cluster. */
-    static ExternalServices externalServices(SimulatedHomelab homelab, Path folder) {
+    public static ExternalServices externalServices(SimulatedHomelab homelab, Path folder) {
         return new ExternalServices(
                 new DnsCredentialVerifier(
                         homelab.dns(), homelab.nameServers(), homelab.clock()::now, homelab.clock()::sleep),

@@ -127,7 +127,7 @@ final class ReleasesLoader {
         return new ReleasesParser(FILE_NAME, new UrlResolver(BUILT_IN, mirror)).parse(builtInBytes());
     }
 
-    private static byte[] builtInBytes() {
+    static byte[] builtInBytes() {
         try (InputStream in = ReleasesLoader.class.getResourceAsStream("/" + FILE_NAME)) {
             if (in == null) {
                 throw new IllegalStateException(FILE_NAME + " is not in the program");

@@ -2,6 +2,7 @@
 package dev.hearth.adapter.download;
 
 import com.fasterxml.jackson.core.JsonLocation;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -16,11 +17,14 @@ import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.SecretMasker;
+import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +56,7 @@ final class ReleasesParser {
             if (file == null) {
                 throw unreadable(source, "empty", null);
             }
+            requireKnownComponents(yaml);
             return toReleases(file);
         } catch (ValueInstantiationException e) {
             String path =
@@ -65,6 +70,35 @@ final class ReleasesParser {
         } catch (URISyntaxException e) {
             throw unreadable(source, SecretMasker.maskUrlCredentials(e.getInput()) + ": " + e.getReason(), e);
         }
+    }
+
+    /** Rejects an entry that the built-in file does not have, so that a misspelled component is not ignored. */
+    private void requireKnownComponents(byte[] yaml) throws ProblemException {
+        Set<String> known = topLevelKeys(ReleasesLoader.builtInBytes()).keySet();
+        for (Map.Entry<String, Integer> key : topLevelKeys(yaml).entrySet()) {
+            if (!known.contains(key.getKey())) {
+                throw unreadable(
+                        source + ":" + key.getValue(),
+                        "Unknown component \"" + key.getKey() + "\". Known keys: " + String.join(", ", known),
+                        null);
+            }
+        }
+    }
+
+    /** Returns the top-level keys with their line numbers. */
+    private Map<String, Integer> topLevelKeys(byte[] yaml) throws ProblemException {
+        Map<String, Integer> keys = new LinkedHashMap<>();
+        try (JsonParser parser = YAML.createParser(new String(yaml, StandardCharsets.UTF_8))) {
+            parser.nextToken();
+            for (String key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+                keys.put(key, parser.currentTokenLocation().getLineNr());
+                parser.nextToken();
+                parser.skipChildren();
+            }
+        } catch (IOException e) {
+            throw unreadable(source, String.valueOf(e.getMessage()), e);
+        }
+        return keys;
     }
 
     /**
@@ -86,11 +120,10 @@ final class ReleasesParser {
 
     private Releases toReleases(ReleasesYaml file) throws URISyntaxException {
         Map<String, Releases.Component> others = new HashMap<>();
-        addComponent(others, "sealed-secrets", file.sealedSecrets());
-        addComponent(others, "cert-manager", file.certManager());
-        addComponent(others, "metallb", file.metallb());
-        addComponent(others, "traefik", file.traefik());
-        addComponent(others, "argo-cd", file.argoCd());
+        for (Map.Entry<String, ReleasesYaml.@Nullable Component> entry :
+                file.components().entrySet()) {
+            addComponent(others, entry.getKey(), entry.getValue());
+        }
         return new Releases(
                 toK3s(file.k3s()),
                 new Releases.KubeVip(file.kubeVip().version(), file.kubeVip().image()),

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.download;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The structure of a releases.yaml. Missing or malformed values are rejected during parsing, so that the error has a
  * line number.
+ *
+ * @param components all other top-level entries, by component id
  */
 record ReleasesYaml(
         @Nullable Integer schema,
         K3s k3s,
         @JsonProperty("kube-vip") KubeVip kubeVip,
-        @JsonProperty("sealed-secrets") @Nullable Component sealedSecrets,
-        @JsonProperty("cert-manager") @Nullable Component certManager,
-        @Nullable Component metallb,
-        @Nullable Component traefik,
-        @JsonProperty("argo-cd") @Nullable Component argoCd) {
+        @JsonAnySetter Map<String, @Nullable Component> components) {
     private static final int SCHEMA = 1;
 
     ReleasesYaml {

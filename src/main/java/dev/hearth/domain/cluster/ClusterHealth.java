@@ -2,6 +2,7 @@
 package dev.hearth.domain.cluster;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -13,7 +14,7 @@ import java.util.Set;
  * @param healthyMembers the number of etcd members that are up and voting
  * @param notReadyNodes names of the nodes that are not Ready
  * @param ingressReachable whether the ingress IP responds; true if there is no ingress yet
- * @param workloads workload counts by component
+ * @param workloads workload readiness by component id; components that are not installed are absent
  * @param expiringCertificates expiry dates of certificates that are overdue for renewal; empty while renewal works
  */
 public record ClusterHealth(
@@ -57,8 +58,17 @@ public record ClusterHealth(
      * Counts the Deployments, StatefulSets and DaemonSets of a component.
      *
      * @param ready how many of them have all their pods ready
+     * @param notReady the names of the others
      */
-    public record Workloads(int ready, int total) {}
+    public record Workloads(int ready, List<String> notReady) {
+        public Workloads {
+            notReady = List.copyOf(notReady);
+        }
+
+        public int total() {
+            return ready + notReady.size();
+        }
+    }
 
     /** The purpose of a certificate. */
     public enum CertificateKind {

@@ -24,6 +24,11 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> componen
         components = Map.copyOf(components);
     }
 
+    /** Returns whether there is an entry for the named platform component. */
+    public boolean contains(String name) {
+        return components.containsKey(name);
+    }
+
     /**
      * Returns a component by name.
      *
@@ -69,14 +74,14 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> componen
     /**
      * Returns the manifests of the whole platform, ordered by component.
      *
-     * @param highAvailability whether to include Argo CD's HA manifest instead of the standard one
+     * @param highAvailability selects the variant for components that have both a standard and an HA manifest
      */
     public List<ReleaseFile> manifests(boolean highAvailability) {
         String excludedKey = highAvailability ? "manifest" : "ha";
         List<ReleaseFile> all = new ArrayList<>();
         new TreeMap<>(components)
                 .forEach((component, release) -> new TreeMap<>(release.files()).forEach((key, file) -> {
-                    if (!(component.equals("argo-cd") && key.equals(excludedKey))) {
+                    if (!(release.files().containsKey("ha") && key.equals(excludedKey))) {
                         all.add(file);
                     }
                 }));
@@ -146,6 +151,11 @@ public record Releases(K3s k3s, KubeVip kubeVip, Map<String, Component> componen
     public record Component(String version, @Nullable String image, Map<String, ReleaseFile> files) {
         public Component {
             files = Map.copyOf(files);
+        }
+
+        /** Returns the HA manifest or the standard one. */
+        public ReleaseFile manifest(boolean highAvailability) {
+            return file(highAvailability ? "ha" : "manifest");
         }
 
         /**

@@ -2,6 +2,7 @@
 package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -15,6 +16,7 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.port.GitRemote;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.context.ExternalServices;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.StepPorts;
@@ -32,28 +34,21 @@ import java.util.stream.Stream;
 
 /** Creates the steps that install Argo CD and make the cluster sync from its Git repository. */
 public final class ArgoCdSteps {
-    private static final String COMPONENT = "argo-cd";
+    private static final String COMPONENT = ComponentId.ARGO_CD.value();
     private static final Duration UI_TIMEOUT = Duration.ofSeconds(4);
 
     private ArgoCdSteps() {}
 
-    /**
-     * Returns the steps.
-     *
-     * @param after the recommended-order edges to earlier components
-     * @param earlierSteps the steps of all earlier components; their manifests are written to the repository
-     */
-    public static List<Step> steps(
-            ClusterSpec spec,
-            PlatformSpec platform,
-            Releases releases,
-            List<Edge> after,
-            StepPorts ports,
-            ExternalServices services,
-            List<Step> earlierSteps) {
+    /** Returns the steps. The manifests of the earlier steps are written to the repository. */
+    static List<Step> steps(InstallContext context) {
+        ClusterSpec spec = context.spec();
+        PlatformSpec platform = context.platform();
+        StepPorts ports = context.ports();
+        ExternalServices services = context.services();
         PlannedRepository repository = new PlannedRepository(
                 platform.git(), services.git(), services.recoveryStorage().folder());
-        List<Step> steps = new ArrayList<>(installSteps(spec, platform, releases, after, ports, repository));
+        List<Step> steps =
+                new ArrayList<>(installSteps(spec, platform, context.releases(), context.after(), ports, repository));
         steps.add(new SaveAdminPasswordStep(
                 info(
                         PlatformStepIds.ADMIN_PASSWORD,
@@ -64,9 +59,6 @@ public final class ArgoCdSteps {
                 PasswordFile.ofArgoCd(services.recoveryStorage().folder()),
                 spec,
                 ports));
-        List<Step> all = new ArrayList<>(earlierSteps);
-        all.addAll(steps);
-        GitTreeBuilder treeBuilder = new GitTreeBuilder(all, repository, spec, ports);
         if (repository.isReadableByCluster()) {
             steps.add(new SealRepositoryCredentialStep(
                     info(
@@ -81,6 +73,11 @@ public final class ArgoCdSteps {
                     repository,
                     spec,
                     ports));
+        }
+        List<Step> all = new ArrayList<>(context.earlierSteps());
+        all.addAll(steps);
+        GitTreeBuilder treeBuilder = new GitTreeBuilder(context.applications(), all, repository, spec, ports);
+        if (repository.isReadableByCluster()) {
             steps.addAll(gitOpsSteps(spec, platform, treeBuilder, repository));
         } else if (!(platform.git() instanceof GitTarget.None)) {
             steps.add(writeRepositoryStep(
@@ -112,7 +109,7 @@ public final class ArgoCdSteps {
             StepPorts ports,
             PlannedRepository repository) {
         UpstreamManifests upstream = new UpstreamManifests(
-                ports.artifacts(), releases.component(COMPONENT).file(platform.highAvailability() ? "ha" : "manifest"));
+                ports.artifacts(), releases.component(COMPONENT).manifest(platform.highAvailability()));
         StepInfo install = info(
                 PlatformStepIds.ARGO_CD,
                 10,
@@ -154,16 +151,22 @@ public final class ArgoCdSteps {
 
     private static List<Step> gitOpsSteps(
             ClusterSpec spec, PlatformSpec platform, GitTreeBuilder treeBuilder, PlannedRepository repository) {
+        List<StepId> prerequisites = new ArrayList<>(List.of(
+                PlatformStepIds.ARGO_CD_UI,
+                PlatformStepIds.REPOSITORY_CREDENTIAL,
+                PlatformStepIds.ROUTES,
+                PlatformStepIds.UNUSED_ISSUERS));
+        // Argo CD may adopt only objects that exist, even if the recommended order is not enforced.
+        prerequisites.addAll(treeBuilder.findStepsNotImpliedBy(prerequisites));
         return List.of(
                 writeRepositoryStep(
                         spec,
                         platform,
                         treeBuilder,
                         repository,
-                        Edge.hard(PlatformStepIds.ARGO_CD_UI, "tree"),
-                        Edge.hard(PlatformStepIds.REPOSITORY_CREDENTIAL, "tree"),
-                        Edge.hard(PlatformStepIds.ROUTES, "tree"),
-                        Edge.hard(PlatformStepIds.UNUSED_ISSUERS, "tree")),
+                        prerequisites.stream()
+                                .map(step -> Edge.hard(step, "tree"))
+                                .toArray(Edge[]::new)),
                 new CreateApplicationsStep(
                         info(
                                 PlatformStepIds.APPLICATIONS,

@@ -2,24 +2,32 @@
 package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
+import dev.hearth.engine.plan.StepId;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.manifest.SealedSecretSpec;
 import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.component.GitOpsApplication;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.GitManaged;
 import dev.hearth.provision.manifest.NewerVersionCheck;
 import dev.hearth.provision.step.Parallel;
 import dev.hearth.provision.step.PlatformStepIds;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +42,8 @@ import java.util.stream.Collectors;
  */
 final class GitTreeBuilder {
     private static final String SEALED_API = "bitnami.com/v1alpha1";
-    /** Maps each component to its Application and namespace, in installation order. */
-    private static final Map<String, Destination> DESTINATIONS = createDestinations();
 
-    private record Destination(String application, String namespace) {}
-
+    private final List<GitOpsApplication> applications;
     private final List<Step> steps;
     private final PlannedRepository repository;
     private final ClusterSpec spec;
@@ -47,9 +52,16 @@ final class GitTreeBuilder {
     /**
      * Creates the builder.
      *
+     * @param applications the Applications in install order
      * @param steps the steps of all components
      */
-    GitTreeBuilder(List<Step> steps, PlannedRepository repository, ClusterSpec spec, StepPorts ports) {
+    GitTreeBuilder(
+            List<GitOpsApplication> applications,
+            List<Step> steps,
+            PlannedRepository repository,
+            ClusterSpec spec,
+            StepPorts ports) {
+        this.applications = List.copyOf(applications);
         this.steps = List.copyOf(steps);
         this.repository = repository;
         this.spec = spec;
@@ -59,7 +71,6 @@ final class GitTreeBuilder {
     GitOpsLayout build(StepContext context) throws ProblemException, InterruptedException {
         KubernetesApi api = api(context);
         Map<String, Map<ObjectRef, KubernetesManifest>> components = new LinkedHashMap<>();
-        DESTINATIONS.keySet().forEach(component -> components.put(component, new LinkedHashMap<>()));
         for (Step step : gitManagedSteps()) {
             for (KubernetesManifest manifest : ((GitManaged) step).manifests(context)) {
                 if (ArgoCdManifests.isTracked(manifest.ref())) {
@@ -81,17 +92,18 @@ final class GitTreeBuilder {
             KubernetesManifest manifest = GitOpsLayout.exportSealedSecret(sealed);
             objectsOf(
                             components,
-                            findComponentOfNamespace(sealed.ref().namespace()).orElse("sealed-secrets"))
+                            findComponentOfNamespace(sealed.ref().namespace())
+                                    .orElse(ComponentId.SEALED_SECRETS.value()))
                     .put(manifest.ref(), manifest);
         }
         List<GitOpsLayout.Component> parts = new ArrayList<>();
-        for (Map.Entry<String, Map<ObjectRef, KubernetesManifest>> component : components.entrySet()) {
-            Destination destination = DESTINATIONS.get(component.getKey());
-            List<KubernetesManifest> objects = List.copyOf(component.getValue().values());
-            if (destination != null && !objects.isEmpty()) {
+        for (GitOpsApplication application : applications) {
+            List<KubernetesManifest> objects = List.copyOf(
+                    objectsOf(components, application.component().value()).values());
+            if (!objects.isEmpty()) {
                 parts.add(new GitOpsLayout.Component(
-                        destination.application(),
-                        destination.namespace(),
+                        application.name(),
+                        application.namespace(),
                         objects,
                         NewerVersionCheck.findNewer(objects, api, ports.gitOps())
                                 .isPresent()));
@@ -114,6 +126,28 @@ final class GitTreeBuilder {
                 .collect(Collectors.toSet());
     }
 
+    /**
+     * Returns the steps with manifests that are neither among the given steps nor their transitive hard dependencies.
+     */
+    List<StepId> findStepsNotImpliedBy(List<StepId> prerequisites) {
+        Map<StepId, List<Edge>> edges = new HashMap<>();
+        steps.forEach(step -> edges.put(step.info().id(), step.info().edges()));
+        Set<StepId> implied = new HashSet<>();
+        Deque<StepId> pending = new ArrayDeque<>(prerequisites);
+        while (!pending.isEmpty()) {
+            StepId step = pending.pop();
+            if (implied.add(step)) {
+                edges.getOrDefault(step, List.of()).stream()
+                        .filter(edge -> edge.strength() == Edge.Strength.HARD)
+                        .forEach(edge -> pending.push(edge.dependency()));
+            }
+        }
+        return gitManagedSteps().stream()
+                .map(step -> step.info().id())
+                .filter(step -> !implied.contains(step))
+                .toList();
+    }
+
     /** Returns the steps that are no longer satisfied, each with the reason. */
     List<String> findUnsatisfiedSteps(StepContext context) throws ProblemException, InterruptedException {
         return Parallel.map(gitManagedSteps(), step -> {
@@ -133,7 +167,8 @@ final class GitTreeBuilder {
      */
     private List<Step> gitManagedSteps() {
         return steps.stream()
-                .filter(step -> DESTINATIONS.containsKey(step.info().component()) && step instanceof GitManaged)
+                .filter(step ->
+                        step instanceof GitManaged && hasApplication(step.info().component()))
                 .filter(step -> !step.info().id().equals(PlatformStepIds.UNSEAL_CHECK))
                 .toList();
     }
@@ -155,26 +190,21 @@ final class GitTreeBuilder {
      * Returns the component that owns an object. A namespace that several components need belongs to the component that
      * runs in it, because Argo CD lets only one Application track an object and reports it as OutOfSync in the others.
      */
-    private static String owningComponent(ObjectRef ref, String component) {
+    private String owningComponent(ObjectRef ref, String component) {
         return ref.kind().equals("Namespace")
                 ? findComponentOfNamespace(ref.name()).orElse(component)
                 : component;
     }
 
-    private static Optional<String> findComponentOfNamespace(String namespace) {
-        return DESTINATIONS.entrySet().stream()
-                .filter(entry -> entry.getValue().namespace().equals(namespace))
-                .map(Map.Entry::getKey)
+    private Optional<String> findComponentOfNamespace(String namespace) {
+        return applications.stream()
+                .filter(application -> application.namespace().equals(namespace))
+                .map(application -> application.component().value())
                 .findFirst();
     }
 
-    private static Map<String, Destination> createDestinations() {
-        Map<String, Destination> destinations = new LinkedHashMap<>();
-        destinations.put("sealed-secrets", new Destination("sealed-secrets", "kube-system"));
-        destinations.put("cert-manager", new Destination("cert-manager", "cert-manager"));
-        destinations.put("metallb", new Destination("metallb", "metallb-system"));
-        destinations.put("traefik", new Destination("traefik", "traefik"));
-        destinations.put("argo-cd", new Destination("argocd", "argocd"));
-        return destinations;
+    private boolean hasApplication(String component) {
+        return applications.stream()
+                .anyMatch(application -> application.component().value().equals(component));
     }
 }

@@ -2,6 +2,7 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.AcmeRateLimits;
@@ -38,8 +39,8 @@ import java.util.stream.Stream;
  * Creates the steps that install cert-manager and obtain the wildcard certificate that Traefik serves, through DNS-01
  * or from a private CA.
  */
-public final class CertManagerSteps {
-    private static final String COMPONENT = "cert-manager";
+final class CertManagerSteps {
+    private static final String COMPONENT = ComponentId.CERT_MANAGER.value();
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private CertManagerSteps() {}
@@ -47,22 +48,21 @@ public final class CertManagerSteps {
     /**
      * Returns the steps.
      *
-     * @param after the last step of the preceding component in the recommended order
+     * @param after the recommended-order edges to the preceding component
      */
-    public static List<Step> steps(
+    static List<Step> steps(
             ClusterSpec spec,
             PlatformSpec platform,
             Releases releases,
-            StepId after,
+            List<Edge> after,
             StepPorts ports,
             ExternalServices services) {
         List<Step> steps = new ArrayList<>();
         UpstreamManifests upstream = new UpstreamManifests(
                 ports.artifacts(), releases.component(COMPONENT).file("manifest"));
         List<Edge> edges = new ArrayList<>(List.of(
-                Edge.hard(StepIds.api(spec), "api"),
-                Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest"),
-                Edge.recommended(after, "order")));
+                Edge.hard(StepIds.api(spec), "api"), Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest")));
+        edges.addAll(after);
         if (platform.certificates() instanceof Acme acme) {
             steps.add(new TestDnsCredentialStep(platform.domain(), acme, spec, ports, services));
             edges.add(Edge.hard(PlatformStepIds.DNS_TEST, "resolvers"));

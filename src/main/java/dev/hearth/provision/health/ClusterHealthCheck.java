@@ -5,22 +5,22 @@ import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.component.WorkloadSelector;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.LiveObject;
-import dev.hearth.domain.kubernetes.RolloutStatus;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
-import dev.hearth.manifest.ArgoCdManifests;
-import dev.hearth.manifest.CertManagerManifests;
-import dev.hearth.manifest.MetalLbManifests;
-import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
-import dev.hearth.provision.certmanager.CertificateRenewal;
+import dev.hearth.provision.Components;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.component.HealthContext;
+import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.Parallel;
+import dev.hearth.provision.traefik.TraefikComponent;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -30,30 +30,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Checks the health of a cluster. */
 public final class ClusterHealthCheck {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    private static final int HTTPS_PORT = 443;
     /**
      * The API port of a k3s server, which is open while k3s runs. Only TCP is probed, because a TLS handshake with each
      * server takes a second on a slow CPU.
      */
     private static final int API_PORT = 6443;
-
-    private static final String TRAEFIK = "traefik";
-    private static final Map<String, String> NAMESPACES = Map.of(
-            "cert-manager",
-            CertManagerManifests.NAMESPACE,
-            "metallb",
-            MetalLbManifests.NAMESPACE,
-            TRAEFIK,
-            TraefikManifests.NAMESPACE,
-            "argo-cd",
-            ArgoCdManifests.NAMESPACE);
 
     private ClusterHealthCheck() {}
 
@@ -78,9 +65,15 @@ public final class ClusterHealthCheck {
      */
     public static ClusterHealth check(ClusterSpec spec, StepPorts ports, Instant now)
             throws ProblemException, InterruptedException {
+        return check(Components.ALL, spec, ports, now);
+    }
+
+    /** Like {@link #check(ClusterSpec, StepPorts, Instant)}, for the given components. */
+    public static ClusterHealth check(Components components, ClusterSpec spec, StepPorts ports, Instant now)
+            throws ProblemException, InterruptedException {
         try {
-            ClusterHealth found = checkOnce(spec, ports, now);
-            return found.level(true) == ClusterHealth.Level.BROKEN ? checkOnce(spec, ports, now) : found;
+            ClusterHealth found = checkOnce(components, spec, ports, now);
+            return found.level(true) == ClusterHealth.Level.BROKEN ? checkOnce(components, spec, ports, now) : found;
         } catch (ProblemException e) {
             for (int attempt = 0; attempt < 2; attempt++) {
                 if (ping(spec.addresses().vip(), ports.network())) {
@@ -91,11 +84,12 @@ public final class ClusterHealthCheck {
         }
     }
 
-    private static ClusterHealth checkOnce(ClusterSpec spec, StepPorts ports, Instant now)
+    private static ClusterHealth checkOnce(Components components, ClusterSpec spec, StepPorts ports, Instant now)
             throws ProblemException, InterruptedException {
         Map<String, LocalNetwork.TcpProbeResult.State> servers = probeApiPorts(spec, ports.network());
         try {
-            return healthFromApi(spec, ports, serversInState(LocalNetwork.TcpProbeResult.State.OPEN, servers), now);
+            return healthFromApi(
+                    components, spec, ports, serversInState(LocalNetwork.TcpProbeResult.State.OPEN, servers), now);
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.API_UNREACHABLE) {
                 return healthWithoutApi(spec, servers, ports.network(), false);
@@ -119,16 +113,12 @@ public final class ClusterHealthCheck {
                 new Quorum(servers.size()),
                 serversInState(LocalNetwork.TcpProbeResult.State.OPEN, servers).size(),
                 serversInState(LocalNetwork.TcpProbeResult.State.SILENT, servers),
-                isIngressReachable(spec, network),
+                TraefikComponent.isIngressReachable(spec, network),
                 Map.of());
     }
 
-    /** Returns whether the ingress is reachable. The plan of an imported cluster has no ingress IP to check. */
-    private static boolean isIngressReachable(ClusterSpec spec, LocalNetwork network) throws InterruptedException {
-        return spec.platform() == null || isPortOpen(spec.addresses().traefik(), HTTPS_PORT, network);
-    }
-
-    private static ClusterHealth healthFromApi(ClusterSpec spec, StepPorts ports, Set<String> up, Instant now)
+    private static ClusterHealth healthFromApi(
+            Components components, ClusterSpec spec, StepPorts ports, Set<String> up, Instant now)
             throws ProblemException, InterruptedException {
         Secret kubeconfig = LocalKubeconfig.loadOrFetch(spec, ports, now);
         KubernetesApi api = ports.apis().open(spec.addresses().vip().toString(), kubeconfig);
@@ -147,30 +137,36 @@ public final class ClusterHealthCheck {
             running.addAll(api.objects().list("apps/v1", kind, "", ""));
         }
         Map<String, ClusterHealth.Workloads> workloads = new HashMap<>();
-        NAMESPACES.forEach((component, namespace) ->
-                countWorkloads(running, namespace).ifPresent(found -> workloads.put(component, found)));
-        boolean ingressReachable = !workloads.containsKey(TRAEFIK) || isIngressReachable(spec, ports.network());
-        Optional<LiveObject> certificate = workloads.containsKey("cert-manager")
-                ? api.objects().get(CertManagerManifests.WILDCARD)
-                : Optional.empty();
         Map<ClusterHealth.CertificateKind, LocalDate> expiring = new EnumMap<>(ClusterHealth.CertificateKind.class);
         LocalKubeconfig.findUpcomingExpiry(kubeconfig, spec, ports, now)
                 .ifPresent(expiry -> expiring.put(ClusterHealth.CertificateKind.K3S, expiry));
-        certificate
-                .flatMap(found -> CertificateRenewal.findExpiryIfOverdue(found, now))
-                .ifPresent(expiry -> expiring.put(ClusterHealth.CertificateKind.PAGES, expiry));
+        boolean ingressReachable = true;
+        // Unplanned components are checked too, because an imported cluster may run them.
+        for (Component component : components.inInstallOrder()) {
+            ClusterHealth.Workloads found = countWorkloads(running, component.workloads());
+            if (found.total() > 0) {
+                workloads.put(component.id().value(), found);
+                HealthFindings findings = component.checkHealth(new HealthContext(spec, api, ports.network(), now));
+                ingressReachable &= findings.ingressReachable();
+                expiring.putAll(findings.expiringCertificates());
+            }
+        }
         return new ClusterHealth(
                 true, new Quorum(members.size()), (int) voting, offline, ingressReachable, workloads, expiring);
     }
 
-    private static Optional<ClusterHealth.Workloads> countWorkloads(List<LiveObject> running, String namespace) {
-        List<RolloutStatus> found = running.stream()
-                .filter(object -> object.ref().namespace().equals(namespace))
-                .map(LiveObject::rollout)
-                .filter(rollout -> rollout.desired() > 0)
+    private static ClusterHealth.Workloads countWorkloads(List<LiveObject> running, List<WorkloadSelector> selectors) {
+        List<LiveObject> selected = running.stream()
+                .filter(workload -> selectors.stream()
+                        .anyMatch(selector -> selector.matches(workload.ref())
+                                && (selector.essential() || workload.rollout().desired() > 0)))
                 .toList();
-        int ready = (int) found.stream().filter(RolloutStatus::isComplete).count();
-        return found.isEmpty() ? Optional.empty() : Optional.of(new ClusterHealth.Workloads(ready, found.size()));
+        List<String> notReady = selected.stream()
+                .filter(workload -> !workload.rollout().isComplete())
+                .map(workload -> workload.ref().name())
+                .sorted()
+                .toList();
+        return new ClusterHealth.Workloads(selected.size() - notReady.size(), notReady);
     }
 
     /** Returns the state of each server's API port. */
@@ -196,10 +192,6 @@ public final class ClusterHealthCheck {
         return states.keySet().stream()
                 .filter(name -> states.get(name) == state)
                 .collect(Collectors.toSet());
-    }
-
-    private static boolean isPortOpen(Ipv4 address, int port, LocalNetwork network) throws InterruptedException {
-        return network.probeTcp(address, port, TIMEOUT).state() == LocalNetwork.TcpProbeResult.State.OPEN;
     }
 
     private static boolean ping(Ipv4 address, LocalNetwork network) throws InterruptedException {

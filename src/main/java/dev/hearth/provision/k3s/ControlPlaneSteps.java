@@ -8,8 +8,6 @@ import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.node.RegistriesFile;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.kubevip.AwaitVipStep;
-import dev.hearth.provision.kubevip.InstallKubeVipStep;
 import dev.hearth.provision.step.StepIds;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +44,8 @@ public final class ControlPlaneSteps {
         return spec.apiNode().isPresent() ? "api" : "vip";
     }
 
-    public static List<Step> steps(ClusterSpec spec, Releases releases, StepPorts ports) {
+    /** Returns the steps of k3s. Nodes join through the VIP, so the plan also needs the steps of kube-vip. */
+    static List<Step> steps(ClusterSpec spec, Releases releases, StepPorts ports) {
         List<Step> steps = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
             steps.addAll(gatherFacts(spec, node, ports));
@@ -74,11 +73,8 @@ public final class ControlPlaneSteps {
         steps.add(new AwaitServerReadyStep(spec, ports));
         if (!spec.isAdopted()) {
             steps.add(new RemoveServiceLbStep(spec, ports));
-            steps.add(new InstallKubeVipStep(spec, releases.kubeVip(), ports));
         }
-        steps.add(spec.apiNode()
-                .<Step>map(node -> new CheckNodeApiStep(spec, node, ports))
-                .orElseGet(() -> new AwaitVipStep(spec, ports)));
+        spec.apiNode().ifPresent(node -> steps.add(new CheckNodeApiStep(spec, node, ports)));
         spec.nodes().forEach(node -> steps.add(new JoinNodeStep(spec, node, ports)));
         steps.add(new SaveKubeconfigStep(spec, ports));
         List<Edge> members = new ArrayList<>(

@@ -2,6 +2,7 @@
 package dev.hearth.provision.metallb;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
@@ -21,8 +22,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Creates the steps that install MetalLB and its address pools. */
-public final class MetalLbSteps {
-    private static final String COMPONENT = "metallb";
+final class MetalLbSteps {
+    private static final String COMPONENT = ComponentId.METALLB.value();
 
     private MetalLbSteps() {}
 
@@ -31,7 +32,7 @@ public final class MetalLbSteps {
      *
      * @param after the recommended-order edges to earlier components
      */
-    public static List<Step> steps(ClusterSpec spec, Releases releases, List<Edge> after, StepPorts ports) {
+    static List<Step> steps(ClusterSpec spec, Releases releases, List<Edge> after, StepPorts ports) {
         UpstreamManifests upstream = new UpstreamManifests(
                 ports.artifacts(), releases.component(COMPONENT).file("manifest"));
         List<KubernetesManifest> pools = MetalLbManifests.pools(spec.addresses());

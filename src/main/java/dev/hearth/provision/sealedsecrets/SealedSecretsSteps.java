@@ -2,6 +2,7 @@
 package dev.hearth.provision.sealedsecrets;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
@@ -9,7 +10,6 @@ import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
-import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.SealedSecretSpec;
 import dev.hearth.manifest.SealedSecretsManifests;
@@ -25,23 +25,24 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Creates the steps that install Sealed Secrets and verify that its controller decrypts a locally sealed value. */
-public final class SealedSecretsSteps {
-    private static final String COMPONENT = "sealed-secrets";
+final class SealedSecretsSteps {
+    private static final String COMPONENT = ComponentId.SEALED_SECRETS.value();
 
     private SealedSecretsSteps() {}
 
     /**
      * Returns the steps.
      *
-     * @param after the last step of the preceding component in the recommended order
+     * @param after the recommended-order edges to the preceding component
      */
-    public static List<Step> steps(
+    static List<Step> steps(
             ClusterSpec spec,
             PlatformSpec platform,
             Releases releases,
-            StepId after,
+            List<Edge> after,
             StepPorts ports,
             RecoveryStorage storage) {
         UpstreamManifests upstream = new UpstreamManifests(
@@ -51,7 +52,8 @@ public final class SealedSecretsSteps {
                 COMPONENT,
                 RetryPolicy.pollUntil(
                         Duration.ofMinutes(6), Duration.ofSeconds(5), "Secret " + SealedSecretsManifests.KEY_SELECTOR),
-                List.of(Edge.hard(StepIds.api(spec), "api"), Edge.recommended(after, "order")));
+                Stream.concat(Stream.of(Edge.hard(StepIds.api(spec), "api")), after.stream())
+                        .toList());
         StepInfo install = StepInfos.onCluster(
                 PlatformStepIds.SEALED_SECRETS,
                 COMPONENT,

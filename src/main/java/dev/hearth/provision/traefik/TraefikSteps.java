@@ -2,6 +2,7 @@
 package dev.hearth.provision.traefik;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
@@ -18,20 +19,21 @@ import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Creates the steps that install Traefik and serve HTTPS on the reserved ingress IP with the cluster's certificate. */
-public final class TraefikSteps {
-    private static final String COMPONENT = "traefik";
+final class TraefikSteps {
+    private static final String COMPONENT = ComponentId.TRAEFIK.value();
 
     private TraefikSteps() {}
 
     /**
      * Returns the steps.
      *
-     * @param after the last step of the preceding component in the recommended order
+     * @param after the recommended-order edges to the preceding component
      */
-    public static List<Step> steps(
-            ClusterSpec spec, PlatformSpec platform, Releases releases, StepId after, StepPorts ports) {
+    static List<Step> steps(
+            ClusterSpec spec, PlatformSpec platform, Releases releases, List<Edge> after, StepPorts ports) {
         Releases.Component release = releases.component(COMPONENT);
         UpstreamManifests upstream =
                 new UpstreamManifests(ports.artifacts(), release.file("crds"), release.file("rbac"));
@@ -41,9 +43,12 @@ public final class TraefikSteps {
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(5),
                 "CustomResourceDefinitions",
-                Edge.hard(StepIds.api(spec), "api"),
-                Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest"),
-                Edge.recommended(after, "order"));
+                Stream.concat(
+                                Stream.of(
+                                        Edge.hard(StepIds.api(spec), "api"),
+                                        Edge.hard(PlatformStepIds.DOWNLOAD_MANIFESTS, "manifest")),
+                                after.stream())
+                        .toArray(Edge[]::new));
         StepInfo install = info(
                 PlatformStepIds.TRAEFIK,
                 Duration.ofMinutes(6),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.ClusterHealth.Level;
 import dev.hearth.domain.cluster.ClusterHealth.Workloads;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,9 @@ class ClusterHealthTest {
                 healthyMembers,
                 notReadyNodes,
                 ingressReachable,
-                Map.of("traefik", new Workloads(ready, 2)));
+                Map.of(
+                        "traefik",
+                        new Workloads(ready, List.of("traefik", "whoami").subList(ready, 2))));
     }
 
     @Test

@@ -26,6 +26,7 @@ import dev.hearth.port.GitRemote;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesApiFactory;
 import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.Components;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.GitManaged;
@@ -97,6 +98,9 @@ final class FakeArgoCdEnvironment implements StepContext {
 
     GitTreeBuilder treeBuilder() {
         return new GitTreeBuilder(
+                Components.ALL.inInstallOrder().stream()
+                        .flatMap(component -> component.application().stream())
+                        .toList(),
                 List.of(
                         new FakeComponentStep("cert-manager", () -> certManagerManifests, this),
                         new FakeComponentStep("traefik", () -> List.of(traefikManifest), this)),

@@ -132,9 +132,7 @@ class CertManagerStepsTest {
         ExternalServices services = new ExternalServices(
                 port(DnsCredentialTester.class, (name, arguments) -> null), null, cluster.recoveryStorage(folder));
         ClusterSpec spec = FakeCluster.spec(new ClusterDraft.Recovery("", "", ""));
-        return CertManagerSteps.steps(
-                        spec, platform, SimulatorFixtures.RELEASES, PlatformStepIds.SEALED_SECRETS, ports, services)
-                .stream()
+        return CertManagerSteps.steps(spec, platform, SimulatorFixtures.RELEASES, List.of(), ports, services).stream()
                 .filter(step -> step.info().id().equals(id))
                 .findFirst()
                 .orElseThrow();

@@ -22,6 +22,9 @@ import dev.hearth.node.K3sConfig;
 import dev.hearth.node.K3sFlags;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.Components;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.context.ExistingCluster;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.k3s.config.AdoptedClusterRules;
@@ -50,7 +53,7 @@ class AdoptedClusterStepsTest {
 
     @Test
     void plansOnlyProbesForAdoptedNodes() throws Exception {
-        Plan plan = Plan.of(ControlPlaneSteps.steps(spec, SimulatorFixtures.RELEASES, fake.ports()), true);
+        Plan plan = controlPlanePlan(spec);
         List<String> ids =
                 plan.steps().stream().map(step -> step.info().id().value()).toList();
         for (String node : List.of("node1", "node2")) {
@@ -257,7 +260,7 @@ class AdoptedClusterStepsTest {
     @Test
     void supportsApiAtServerAddress() throws Exception {
         ClusterSpec withoutVip = FakeControlPlane.spec(2, "192.168.5.11");
-        Plan plan = Plan.of(ControlPlaneSteps.steps(withoutVip, SimulatorFixtures.RELEASES, fake.ports()), true);
+        Plan plan = controlPlanePlan(withoutVip);
         List<String> ids =
                 plan.steps().stream().map(step -> step.info().id().value()).toList();
         assertTrue(
@@ -316,5 +319,16 @@ class AdoptedClusterStepsTest {
                 NodeMembership.of(spec, spec.nodes().getLast(), fake.ports(), fake)
                         .isComplete(),
                 "one that Hearth joins has yet to vote");
+    }
+
+    private Plan controlPlanePlan(ClusterSpec cluster) {
+        InstallContext context = new InstallContext(
+                cluster, SimulatorFixtures.RELEASES, fake.ports(), null, List.of(), List.of(), List.of());
+        return Plan.of(
+                Components.ALL.planned(cluster, SimulatorFixtures.RELEASES).stream()
+                        .filter(Component::isControlPlane)
+                        .flatMap(component -> component.steps(context).stream())
+                        .toList(),
+                true);
     }
 }

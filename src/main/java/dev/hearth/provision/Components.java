@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.provision.argocd.ArgoCdComponent;
+import dev.hearth.provision.certmanager.CertManagerComponent;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.k3s.K3sComponent;
+import dev.hearth.provision.kubevip.KubeVipComponent;
+import dev.hearth.provision.metallb.MetalLbComponent;
+import dev.hearth.provision.sealedsecrets.SealedSecretsComponent;
+import dev.hearth.provision.traefik.TraefikComponent;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The components of a cluster, in install order. */
+public record Components(List<Component> inInstallOrder) {
+    /** Hearth's components. Argo CD is last because it commits the manifests of all earlier components to Git. */
+    public static final Components ALL = new Components(List.of(
+            new K3sComponent(),
+            new KubeVipComponent(),
+            new SealedSecretsComponent(),
+            new CertManagerComponent(),
+            new MetalLbComponent(),
+            new TraefikComponent(),
+            new ArgoCdComponent()));
+
+    public Components {
+        inInstallOrder = List.copyOf(inInstallOrder);
+    }
+
+    /** Returns the components that the cluster's plan includes. */
+    public List<Component> planned(ClusterSpec spec, Releases releases) {
+        return inInstallOrder.stream()
+                .filter(component -> component.isPlanned(spec, releases))
+                .toList();
+    }
+
+    /** Describes the planned components as plain values. Dependencies on unplanned components are omitted. */
+    public List<ComponentInfo> describe(ClusterSpec spec, Releases releases) {
+        List<Component> planned = planned(spec, releases);
+        Set<ComponentId> ids = planned.stream().map(Component::id).collect(Collectors.toSet());
+        return planned.stream()
+                .map(component -> new ComponentInfo(
+                        component.id(),
+                        component.version(releases),
+                        component.dependencies(spec).stream()
+                                .filter(dependency -> ids.contains(dependency.component()))
+                                .toList(),
+                        component.workloads()))
+                .toList();
+    }
+}

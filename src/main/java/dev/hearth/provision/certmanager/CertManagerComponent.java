@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.certmanager;
+
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentDependency;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.platform.CertificateSource;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.provision.component.CompletionEdges;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.HealthContext;
+import dev.hearth.provision.component.HealthFindings;
+import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.step.PlatformStepIds;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** cert-manager, which issues and renews the wildcard certificate. */
+public final class CertManagerComponent implements Component {
+
+    @Override
+    public ComponentId id() {
+        return ComponentId.CERT_MANAGER;
+    }
+
+    @Override
+    public List<ComponentDependency> dependencies(ClusterSpec spec) {
+        PlatformSpec platform = spec.platform();
+        boolean hasDnsCredential = platform != null && platform.certificates() instanceof CertificateSource.Acme;
+        return List.of(
+                hasDnsCredential
+                        ? ComponentDependency.hard(ComponentId.SEALED_SECRETS, "dependency.cert-manager.sealed-secrets")
+                        : ComponentDependency.recommended(
+                                ComponentId.SEALED_SECRETS, "dependency.cert-manager.sealed-secrets.private-ca"));
+    }
+
+    @Override
+    public List<Step> steps(InstallContext context) {
+        return CertManagerSteps.steps(
+                context.spec(),
+                context.platform(),
+                context.releases(),
+                context.after(),
+                context.ports(),
+                context.services());
+    }
+
+    @Override
+    public List<Edge> completionEdges(ClusterSpec spec) {
+        return CompletionEdges.toleratingCertificateFailure(
+                spec, PlatformStepIds.CERTIFICATE, PlatformStepIds.CERT_MANAGER_WEBHOOK);
+    }
+
+    @Override
+    public Optional<GitOpsApplication> application() {
+        return Optional.of(new GitOpsApplication(id(), "cert-manager", CertManagerManifests.NAMESPACE));
+    }
+
+    @Override
+    public List<WorkloadSelector> workloads() {
+        return List.of(
+                WorkloadSelector.allIn(CertManagerManifests.NAMESPACE),
+                WorkloadSelector.essential(CertManagerManifests.NAMESPACE, CertManagerManifests.CONTROLLER.name()),
+                WorkloadSelector.essential(CertManagerManifests.NAMESPACE, "cert-manager-webhook"));
+    }
+
+    @Override
+    public HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
+        return context.api()
+                .objects()
+                .get(CertManagerManifests.WILDCARD)
+                .flatMap(certificate -> CertificateRenewal.findExpiryIfOverdue(certificate, context.now()))
+                .map(expiry -> new HealthFindings(true, Map.of(ClusterHealth.CertificateKind.PAGES, expiry)))
+                .orElse(HealthFindings.NONE);
+    }
+}

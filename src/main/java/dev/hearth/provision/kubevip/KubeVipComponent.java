@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.kubevip;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentDependency;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.provision.component.CompletionEdges;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.step.StepIds;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * kube-vip, which holds the control-plane VIP. It is installed after the first server starts, and the other nodes join
+ * through it.
+ */
+public final class KubeVipComponent implements Component {
+
+    @Override
+    public ComponentId id() {
+        return ComponentId.KUBE_VIP;
+    }
+
+    @Override
+    public List<ComponentDependency> dependencies(ClusterSpec spec) {
+        return List.of(ComponentDependency.hard(ComponentId.K3S, "dependency.kube-vip.k3s"));
+    }
+
+    @Override
+    public List<Step> steps(InstallContext context) {
+        ClusterSpec spec = context.spec();
+        List<Step> steps = new ArrayList<>();
+        // An imported cluster's VIP is checked but never changed.
+        if (!spec.isAdopted()) {
+            steps.add(new InstallKubeVipStep(spec, context.releases().kubeVip(), context.ports()));
+        }
+        steps.add(new AwaitVipStep(spec, context.ports()));
+        return steps;
+    }
+
+    @Override
+    public List<Edge> completionEdges(ClusterSpec spec) {
+        return CompletionEdges.after(StepIds.VERIFY);
+    }
+
+    @Override
+    public Optional<GitOpsApplication> application() {
+        // Argo CD must not manage what the API server's address depends on.
+        return Optional.empty();
+    }
+
+    @Override
+    public List<WorkloadSelector> workloads() {
+        return List.of(WorkloadSelector.essential(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET));
+    }
+
+    @Override
+    public String version(Releases releases) {
+        return releases.kubeVip().version();
+    }
+
+    @Override
+    public boolean isControlPlane() {
+        return true;
+    }
+
+    /** Returns false for an imported cluster whose API address is a server's own IP. */
+    @Override
+    public boolean isPlanned(ClusterSpec spec, Releases releases) {
+        return spec.apiNode().isEmpty();
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.metallb;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentDependency;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.manifest.MetalLbManifests;
+import dev.hearth.provision.component.CompletionEdges;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.ImageSource;
+import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.step.PlatformStepIds;
+import java.util.List;
+import java.util.Optional;
+
+/** MetalLB, which assigns IP addresses to LoadBalancer Services and announces them on the LAN. */
+public final class MetalLbComponent implements Component {
+
+    @Override
+    public ComponentId id() {
+        return ComponentId.METALLB;
+    }
+
+    @Override
+    public List<ComponentDependency> dependencies(ClusterSpec spec) {
+        return List.of(
+                ComponentDependency.hard(ComponentId.K3S, "dependency.metallb.k3s"),
+                ComponentDependency.recommended(ComponentId.CERT_MANAGER, "dependency.metallb.cert-manager"));
+    }
+
+    @Override
+    public List<Step> steps(InstallContext context) {
+        return MetalLbSteps.steps(context.spec(), context.releases(), context.after(), context.ports());
+    }
+
+    @Override
+    public List<Edge> completionEdges(ClusterSpec spec) {
+        return CompletionEdges.after(PlatformStepIds.ADDRESS_POOLS);
+    }
+
+    @Override
+    public Optional<GitOpsApplication> application() {
+        return Optional.of(new GitOpsApplication(id(), "metallb", MetalLbManifests.NAMESPACE));
+    }
+
+    @Override
+    public List<WorkloadSelector> workloads() {
+        return List.of(
+                WorkloadSelector.allIn(MetalLbManifests.NAMESPACE),
+                WorkloadSelector.essential(MetalLbManifests.NAMESPACE, "controller"),
+                WorkloadSelector.essential(MetalLbManifests.NAMESPACE, "speaker"));
+    }
+
+    @Override
+    public List<ImageSource> prePulledImages(PlatformSpec platform, Releases releases) {
+        return List.of(new ImageSource(releases.component(id().value()).file("manifest"), MetalLbManifests.NAMESPACE));
+    }
+}

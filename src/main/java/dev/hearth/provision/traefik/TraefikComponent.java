@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.traefik;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentDependency;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.component.CompletionEdges;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.HealthContext;
+import dev.hearth.provision.component.HealthFindings;
+import dev.hearth.provision.component.InstallContext;
+import dev.hearth.provision.step.PlatformStepIds;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Traefik, the ingress controller, which serves HTTPS on the ingress IP. */
+public final class TraefikComponent implements Component {
+    private static final int HTTPS_PORT = 443;
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    @Override
+    public ComponentId id() {
+        return ComponentId.TRAEFIK;
+    }
+
+    @Override
+    public List<ComponentDependency> dependencies(ClusterSpec spec) {
+        return List.of(
+                ComponentDependency.hard(ComponentId.METALLB, "dependency.traefik.metallb"),
+                ComponentDependency.hard(ComponentId.CERT_MANAGER, "dependency.traefik.cert-manager"));
+    }
+
+    @Override
+    public List<Step> steps(InstallContext context) {
+        return TraefikSteps.steps(
+                context.spec(), context.platform(), context.releases(), context.after(), context.ports());
+    }
+
+    @Override
+    public List<Edge> completionEdges(ClusterSpec spec) {
+        return CompletionEdges.toleratingCertificateFailure(
+                spec, PlatformStepIds.HTTPS, PlatformStepIds.TRAEFIK_ADDRESS, PlatformStepIds.ROUTES);
+    }
+
+    @Override
+    public Optional<GitOpsApplication> application() {
+        return Optional.of(new GitOpsApplication(id(), "traefik", TraefikManifests.NAMESPACE));
+    }
+
+    @Override
+    public List<WorkloadSelector> workloads() {
+        return List.of(
+                WorkloadSelector.allIn(TraefikManifests.NAMESPACE),
+                WorkloadSelector.essential(TraefikManifests.NAMESPACE, TraefikManifests.DEPLOYMENT.name()));
+    }
+
+    @Override
+    public HealthFindings checkHealth(HealthContext context) throws InterruptedException {
+        return new HealthFindings(isIngressReachable(context.spec(), context.network()), Map.of());
+    }
+
+    /** Returns whether the ingress is reachable. The plan of an imported cluster has no ingress IP to check. */
+    public static boolean isIngressReachable(ClusterSpec spec, LocalNetwork network) throws InterruptedException {
+        return spec.platform() == null
+                || network.probeTcp(spec.addresses().traefik(), HTTPS_PORT, TIMEOUT)
+                                .state()
+                        == LocalNetwork.TcpProbeResult.State.OPEN;
+    }
+}

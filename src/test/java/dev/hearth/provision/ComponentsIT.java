@@ -1,0 +1,256 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.component.ComponentDependency;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.execution.Engine;
+import dev.hearth.engine.execution.InMemoryJournal;
+import dev.hearth.engine.plan.Edge;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.Step;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.engine.state.RunLimits;
+import dev.hearth.i18n.HealthText;
+import dev.hearth.i18n.Texts;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.port.GitRemote;
+import dev.hearth.provision.component.Component;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.health.ClusterHealthCheck;
+import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.simulator.SimulatedHomelab;
+import dev.hearth.simulator.SimulatorFixtures;
+import dev.hearth.simulator.clock.FastForwardClock;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that the plan, the health result and the Git tree all follow from the list of components. */
+@Timeout(180)
+class ComponentsIT {
+    @TempDir
+    Path folder;
+
+    private SimulatedHomelab homelab;
+    private ClusterSpec spec;
+
+    @BeforeEach
+    void setUp() throws Exception {
+        homelab = new SimulatedHomelab(new FastForwardClock(), folder, SimulatorFixtures.RELEASES);
+        ClusterDraft draft = homelab.draft();
+        draft = draft.withPlatform(draft.platform()
+                .withScope("platform")
+                .withGit(new ClusterDraft.Git("ssh", "git@git.home:home.git", "", "", "", "")));
+        spec = Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec());
+        for (NodeSpec node : spec.nodes()) {
+            homelab.hosts().pin(node.access(), homelab.hosts().fetchHostKey(node.access()));
+        }
+    }
+
+    @Test
+    void describesSevenComponentsInInstallOrder() {
+        List<ComponentInfo> components = Components.ALL.describe(spec, SimulatorFixtures.RELEASES);
+
+        assertEquals(
+                List.of("k3s", "kube-vip", "sealed-secrets", "cert-manager", "metallb", "traefik", "argo-cd"),
+                components.stream().map(component -> component.id().value()).toList());
+        assertEquals(
+                SimulatorFixtures.RELEASES.k3s().version(),
+                components.getFirst().version());
+        assertEquals(
+                SimulatorFixtures.RELEASES.component("argo-cd").version(),
+                components.getLast().version());
+    }
+
+    @Test
+    void everyComponentHasTextsWorkloadsAndOnlyEarlierDependencies() {
+        Set<ComponentId> earlier = new HashSet<>();
+        for (ComponentInfo component : Components.ALL.describe(spec, SimulatorFixtures.RELEASES)) {
+            assertFalse(component.workloads().isEmpty(), component.id().value());
+            for (Locale locale : List.of(Locale.ENGLISH, Locale.GERMAN)) {
+                assertFalse(
+                        Texts.forLocale(locale).get(component.id().nameKey()).isBlank());
+                component
+                        .dependencies()
+                        .forEach(dependency -> assertFalse(Texts.forLocale(locale)
+                                .get(dependency.reasonKey())
+                                .isBlank()));
+            }
+            component
+                    .dependencies()
+                    .forEach(
+                            dependency -> assertTrue(earlier.contains(dependency.component()), dependency.reasonKey()));
+            earlier.add(component.id());
+        }
+    }
+
+    @Test
+    void declaredDependenciesAgreeWithStepEdges() {
+        Plan plan = plan(Components.ALL, SimulatorFixtures.RELEASES);
+        for (ComponentInfo component : Components.ALL.describe(spec, SimulatorFixtures.RELEASES)) {
+            Set<String> required = componentsReachedByHardEdges(plan, component.id());
+            for (ComponentDependency dependency : component.dependencies()) {
+                assertEquals(
+                        dependency.strength() == ComponentDependency.Strength.HARD,
+                        required.contains(dependency.component().value()),
+                        dependency.reasonKey());
+            }
+        }
+    }
+
+    @Test
+    void addedComponentAppearsInPlanHealthAndGitTree() throws Exception {
+        Map<String, Releases.Component> entries = new HashMap<>(SimulatorFixtures.RELEASES.components());
+        entries.put("whoami", WhoamiComponent.RELEASE);
+        Releases releases =
+                new Releases(SimulatorFixtures.RELEASES.k3s(), SimulatorFixtures.RELEASES.kubeVip(), entries);
+        Plan plan = plan(withWhoami(), releases);
+
+        assertTrue(plan.ordinal(PlatformStepIds.HTTPS).orElseThrow()
+                < plan.ordinal(WhoamiComponent.INSTALL).orElseThrow());
+        assertTrue(plan.ordinal(WhoamiComponent.INSTALL).orElseThrow()
+                < plan.ordinal(PlatformStepIds.ARGO_CD).orElseThrow());
+        assertTrue(componentsReachedByHardEdges(plan, ComponentId.ARGO_CD).contains("whoami"), "Git waits for it");
+
+        apply(plan);
+
+        assertEquals(
+                new ClusterHealth.Workloads(1, List.of()),
+                health(withWhoami()).workloads().get("whoami"));
+        try (GitRemote git =
+                homelab.git().open(Objects.requireNonNull(spec.platform()).git(), folder)) {
+            Map<String, String> files = git.files("main");
+            assertTrue(files.containsKey("apps/manifests/whoami.yaml"));
+            assertTrue(files.get("apps/whoami/deployment-whoami-whoami.yaml").contains("whoami:v1.11.0"));
+        }
+    }
+
+    @Test
+    void addedComponentIsNotPlannedWithOlderReleases() {
+        assertEquals(
+                plan(Components.ALL, SimulatorFixtures.RELEASES).fingerprint(),
+                plan(withWhoami(), SimulatorFixtures.RELEASES).fingerprint());
+    }
+
+    @Test
+    void healthCoversEveryComponentAndNamesStoppedWorkloads() throws Exception {
+        apply(plan(Components.ALL, SimulatorFixtures.RELEASES));
+        scale("coredns", 1);
+        scale("metrics-server", 0);
+        homelab.clock().sleep(Duration.ofMinutes(1));
+        ClusterHealth healthy = health(Components.ALL);
+        assertEquals(ClusterHealth.Level.HEALTHY, healthy.level(true), healthy::toString);
+        assertEquals(
+                Set.of("k3s", "kube-vip", "sealed-secrets", "cert-manager", "metallb", "traefik", "argo-cd"),
+                healthy.workloads().keySet());
+
+        scale("coredns", 0);
+        assertDegraded("k3s (coredns)");
+
+        scale("coredns", 1);
+        homelab.clock().sleep(Duration.ofMinutes(1));
+        scale("sealed-secrets-controller", 0);
+        assertDegraded("Sealed Secrets (sealed-secrets-controller)");
+    }
+
+    private void assertDegraded(String cause) throws Exception {
+        ClusterHealth health = health(Components.ALL);
+        assertEquals(ClusterHealth.Level.DEGRADED, health.level(true));
+        String text = String.join("\n", HealthText.describe(health, spec, Texts.forLocale(Locale.ENGLISH)));
+        assertTrue(text.contains(cause), text);
+    }
+
+    private void scale(String deployment, int replicas) throws Exception {
+        homelab.apis()
+                .open(spec.addresses().vip().toString(), homelab.kubeconfigs().load(folder.resolve("kubeconfig")))
+                .apply(YamlDocuments.toManifest(Map.of(
+                        "apiVersion",
+                        "apps/v1",
+                        "kind",
+                        "Deployment",
+                        "metadata",
+                        Map.of("name", deployment, "namespace", "kube-system"),
+                        "spec",
+                        Map.of("replicas", replicas))));
+    }
+
+    private static Components withWhoami() {
+        List<Component> components = new ArrayList<>(Components.ALL.inInstallOrder());
+        components.add(components.size() - 1, new WhoamiComponent());
+        return new Components(components);
+    }
+
+    private static Set<String> componentsReachedByHardEdges(Plan plan, ComponentId component) {
+        Set<StepId> needed = new HashSet<>();
+        Set<String> components = new HashSet<>();
+        for (Step step : plan.steps().reversed()) {
+            StepInfo info = step.info();
+            if (info.component().equals(component.value()) || needed.contains(info.id())) {
+                components.add(info.component());
+                info.edges().stream()
+                        .filter(edge -> edge.strength() == Edge.Strength.HARD)
+                        .forEach(edge -> needed.add(edge.dependency()));
+            }
+        }
+        return components;
+    }
+
+    private Plan plan(Components components, Releases releases) {
+        return BootstrapPlanFactory.plan(
+                components, spec, releases, ports(), SimulatorFixtures.externalServices(homelab, folder));
+    }
+
+    private void apply(Plan plan) throws Exception {
+        List<RunEvent> events = new CopyOnWriteArrayList<>();
+        RunEvent.Outcome outcome = new Engine(homelab.clock(), RunLimits.defaults())
+                .start(plan, RunEvent.Mode.APPLY, new InMemoryJournal(), entry -> events.add(entry.event()), line -> {})
+                .await();
+        assertEquals(
+                RunEvent.Outcome.READY,
+                outcome,
+                () -> events.stream()
+                        .filter(RunEvent.StepFailed.class::isInstance)
+                        .toList()
+                        .toString());
+    }
+
+    private ClusterHealth health(Components components) throws Exception {
+        return ClusterHealthCheck.check(
+                components, spec, ports(), homelab.clock().now());
+    }
+
+    private StepPorts ports() {
+        return new StepPorts(
+                homelab.hosts(),
+                homelab.apis(),
+                homelab.artifacts(),
+                homelab.network(),
+                homelab.kubeconfigs(),
+                folder.resolve("kubeconfig"));
+    }
+}
