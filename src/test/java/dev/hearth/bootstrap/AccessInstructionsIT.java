@@ -15,14 +15,14 @@ class AccessInstructionsIT extends AbstractCommandTest {
         String password = workbench.adminPassword("practice").orElseThrow().revealText();
         assertTrue(
                 out.toString()
-                        .contains("kubectl reaches it with the kubeconfig " + workbench.kubeconfig("practice")
-                                + "\nArgo CD: https://argocd.home.arpa/\nThe password of its user admin is in "),
+                        .contains("Kubeconfig for kubectl: " + workbench.kubeconfig("practice")
+                                + "\nArgo CD: https://argocd.home.arpa/\nThe initial admin password is in "),
                 this::output);
         assertFalse(output().contains(password), this::output);
         workbench.deleteAdminPassword("practice");
         assertEquals(ExitCodes.OK, run("apply", plan));
         assertTrue(
-                out.toString().contains("Argo CD: https://argocd.home.arpa/\nBrowsers find"),
+                out.toString().contains("Argo CD: https://argocd.home.arpa/\nTo reach these URLs from any device"),
                 "nothing was to be done, and the password was taken over: " + output());
     }
 
@@ -30,7 +30,7 @@ class AccessInstructionsIT extends AbstractCommandTest {
     @Test
     void printsDnsAndRootCaInstructions() throws Exception {
         build(1, "platform");
-        assertTrue(out.toString().contains("once *.home.arpa leads to 192.168.5.201"), this::output);
+        assertTrue(out.toString().contains("point *.home.arpa to 192.168.5.201"), this::output);
         assertTrue(out.toString().contains("\n    192.168.5.201 argocd.home.arpa traefik.home.arpa\n"), this::output);
         assertTrue(
                 out.toString()
@@ -43,8 +43,7 @@ class AccessInstructionsIT extends AbstractCommandTest {
     void printsOnlyKubeconfigForControlPlaneScope() throws Exception {
         build(1, "control-plane");
         assertTrue(
-                out.toString()
-                        .endsWith("kubectl reaches it with the kubeconfig " + workbench.kubeconfig("practice") + "\n"),
+                out.toString().endsWith("Kubeconfig for kubectl: " + workbench.kubeconfig("practice") + "\n"),
                 this::output);
     }
 }

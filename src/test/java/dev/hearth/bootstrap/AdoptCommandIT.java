@@ -56,7 +56,7 @@ class AdoptCommandIT extends AbstractCommandTest {
         assertTrue(Files.readString(importedPlan).contains("http://192.168.5.9:5000"), () -> read(importedPlan));
         assertEquals(ExitCodes.OK, run("status", importedPlan.toString(), "--steps"), this::output);
         assertEquals(ExitCodes.OK, run("repair", importedPlan.toString()), this::output);
-        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+        assertTrue(out.toString().contains("No configuration drift found."), this::output);
 
         Path renamedPlan = folder.resolve("other.yaml");
         run("adopt", renamedPlan.toString(), "--name", "mine", "--host", "192.168.5.11", "--user", "homelab");
@@ -82,7 +82,7 @@ class AdoptCommandIT extends AbstractCommandTest {
                 Files.readString(Path.of(importedPlan)).contains("vip: 192.168.5.11"),
                 () -> read(Path.of(importedPlan)));
         String explanation =
-                "The API answers at node1's own address, 192.168.5.11: while node1 is off, kubectl reaches nothing, and no node can join.";
+                "API server reachable at 192.168.5.11, the IP of node1. While node1 is offline, kubectl cannot connect and no node can join.";
         assertEquals(ExitCodes.OK, run("status", importedPlan), this::output);
         assertTrue(out.toString().contains(explanation) && out.toString().contains("Healthy"), this::output);
         assertEquals(ExitCodes.OK, run("status", importedPlan, "--steps"), this::output);
@@ -104,7 +104,7 @@ class AdoptCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("status", importedPlan, "--steps"), this::output);
         assertEquals(ExitCodes.OK, run("plan", importedPlan), this::output);
         assertEquals(ExitCodes.OK, run("repair", importedPlan), this::output);
-        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+        assertTrue(out.toString().contains("No configuration drift found."), this::output);
 
         assertEquals(ExitCodes.FINDINGS, run("drill", importedPlan), this::output);
         assertTrue(err.toString().contains("The failover test needs a virtual IP"), this::output);
@@ -116,8 +116,7 @@ class AdoptCommandIT extends AbstractCommandTest {
 
         workbench.homelab().setPower("node1", false);
         assertEquals(ExitCodes.CHANGES, run("status", importedPlan), this::output);
-        assertTrue(
-                out.toString().contains("The API does not answer at node1's own address, 192.168.5.11"), this::output);
+        assertTrue(out.toString().contains("API server unreachable at 192.168.5.11, the IP of node1"), this::output);
     }
 
     /**

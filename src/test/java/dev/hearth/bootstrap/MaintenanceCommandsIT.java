@@ -132,7 +132,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 this::output);
         assertTrue(
                 err.toString().contains("192.168.5.14 is unreachable over SSH")
-                        && out.toString().contains("node3 has left the cluster and the plan"),
+                        && out.toString().contains("node3 was removed from the cluster and the plan"),
                 this::output);
         assertFalse(Files.readString(Path.of(plan)).contains("node3"));
         assertEquals(ExitCodes.OK, run("remove-node", plan, "node4", "--confirm", "node4"), this::output);
@@ -251,7 +251,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         workbench.homelab().setPower("node2", false);
         workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
         assertEquals(ExitCodes.FAILED, run("repair", plan), this::output);
-        assertFalse(out.toString().contains("Nothing had drifted."), this::output);
+        assertFalse(out.toString().contains("No configuration drift found."), this::output);
         for (String[] args : List.of(
                 new String[] {"repair", plan, "--json"},
                 new String[] {"remove-node", plan, "node2", "--confirm", "node2", "--json"},
@@ -308,9 +308,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--role", "agent"),
                 this::output);
         assertTrue(
-                out.toString()
-                        .contains(
-                                "New settings for DaemonSet kube-system/kube-vip-ds: its pods start anew on all nodes"),
+                out.toString().contains("New settings for DaemonSet kube-system/kube-vip-ds trigger a rolling restart"),
                 this::output);
         assertEquals(
                 3, api().nodes().stream().filter(KubernetesNode::isEtcdVoter).count());
@@ -324,9 +322,9 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
         assertEquals(ClusterHealth.Level.HEALTHY, storedHealthLevel());
         assertTrue(
-                out.toString().startsWith("The API answers at"),
+                out.toString().startsWith("API server reachable at"),
                 "what works is said before the steps are looked at: " + output());
-        assertTrue(out.toString().contains("3 of 3 servers vote, 1 more may fail."), this::output);
+        assertTrue(out.toString().contains("etcd: 3 of 3 members healthy; tolerates 1 failure."), this::output);
         assertFalse(
                 out.toString().contains("node3/join-server"), "a step that is as planned is only counted: " + output());
         assertTrue(
@@ -337,7 +335,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 this::output);
         workbench.homelab().setPower("node3", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
-        assertTrue(out.toString().contains("2 of 3 servers vote, 0 more may fail."), this::output);
+        assertTrue(out.toString().contains("etcd: 2 of 3 members healthy; tolerates 0 failures."), this::output);
         assertTrue(
                 out.toString()
                         .lines()
@@ -355,7 +353,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 this::output);
         workbench.homelab().setPower("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan, "--steps"), this::output);
-        assertTrue(out.toString().contains("0 of 3 servers answer, 2 are needed"), this::output);
+        assertTrue(out.toString().contains("0 of 3 servers reachable (quorum needs 2)"), this::output);
         assertEquals(ClusterHealth.Level.BROKEN, storedHealthLevel());
     }
 
@@ -375,7 +373,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         build(3, "control-plane");
         introduceDrift();
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
-        assertTrue(out.toString().contains("3 of 3 servers vote, 1 more may fail."), this::output);
+        assertTrue(out.toString().contains("etcd: 3 of 3 members healthy; tolerates 1 failure."), this::output);
     }
 
     @Test
@@ -399,7 +397,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 this::output);
         assertTrue(
                 out.toString().contains("0 changes on node1, node2, node3.")
-                        && !out.toString().contains("anew on all nodes"),
+                        && !out.toString().contains("rolling restart"),
                 this::output);
         assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
         assertEquals(

@@ -74,8 +74,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
         assertEquals(List.of("node1", "node3"), nodeNames());
         assertTrue(
                 out.toString().contains("node2 not reachable, k3s still on its disk")
-                        && out.toString()
-                                .contains("If it is switched on as it is, its k3s joins the cluster again by itself"),
+                        && out.toString().contains("If you power it on, it rejoins the cluster automatically"),
                 this::output);
     }
 

@@ -30,7 +30,7 @@ class OtherWorkstationIT extends AbstractCommandTest {
         build(3, "platform");
         deleteLocalStateExceptPlan();
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
-        assertTrue(out.toString().contains("3 of 3 servers vote"), this::output);
+        assertTrue(out.toString().contains("3 of 3 members healthy"), this::output);
         assertTrue(
                 out.toString()
                         .lines()
@@ -46,7 +46,7 @@ class OtherWorkstationIT extends AbstractCommandTest {
         deleteLocalStateExceptPlan();
         workbench.homelab().setPower("node1", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan), this::output);
-        assertTrue(out.toString().contains("2 of 3 servers vote"), this::output);
+        assertTrue(out.toString().contains("2 of 3 members healthy"), this::output);
     }
 
     /** The Git host already knows that key, whereas a new one would have to be registered first. */

@@ -84,10 +84,10 @@ class PracticeCommandIT {
                 .lines()
                 .filter(line -> line.startsWith("            "))
                 .count();
-        assertTrue(listed > 20 && out.toString().contains(": " + listed + " changes to make,"), out::toString);
+        assertTrue(listed > 20 && out.toString().contains(": " + listed + " changes pending,"), out::toString);
         assertFalse(out.toString().contains("Ready:"), "nothing is ready yet");
         assertEquals(ExitCodes.BROKEN, run("status", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
-        assertTrue(out.toString().contains("0 of 3 servers answer"), out::toString);
+        assertTrue(out.toString().contains("0 of 3 servers reachable"), out::toString);
         assertEquals(
                 ExitCodes.BROKEN,
                 run("status", plan.toString(), "--steps", "--secrets", secretsFile(folder)),
@@ -106,7 +106,7 @@ class PracticeCommandIT {
         assertTrue(out.toString().contains("Ready: 0 changes"), out::toString);
         assertFalse(out.toString().contains("checks:"), "no node is checked for changes that are not made");
         assertEquals(ExitCodes.OK, run("plan", plan.toString(), "--secrets", secretsFile(folder)), err::toString);
-        assertTrue(out.toString().contains(": 0 changes to make,"), out::toString);
+        assertTrue(out.toString().contains(": 0 changes pending,"), out::toString);
         assertEquals(
                 ExitCodes.OK,
                 run("status", plan.toString(), "--steps", "--secrets", secretsFile(folder)),
@@ -137,7 +137,7 @@ class PracticeCommandIT {
         assertTrue(
                 out.toString().contains("1 certificate for the set home.example.com, *.home.example.com"),
                 out::toString);
-        assertTrue(out.toString().contains("5 of this exact set in 7 days"), out::toString);
+        assertTrue(out.toString().contains("5 certificates for this exact set of names in 7 days"), out::toString);
         assertEquals(ExitCodes.OK, run("apply", plan.toString(), "--secrets", secrets.toString()), err::toString);
         out.getBuffer().setLength(0);
         assertEquals(ExitCodes.OK, run("plan", plan.toString(), "--secrets", secrets.toString()), err::toString);

@@ -150,7 +150,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                 run("kit", "check", folder.resolve("copy.age").toString(), plan),
                 this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+        assertTrue(out.toString().contains("No configuration drift found."), this::output);
     }
 
     /**

@@ -41,7 +41,7 @@ class RepairCommandIT extends AbstractCommandTest {
                 out.toString().contains("Repaired: node2/config (/etc/rancher/k3s/config.yaml differs: "),
                 this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+        assertTrue(out.toString().contains("No configuration drift found."), this::output);
     }
 
     @Test
@@ -105,7 +105,7 @@ class RepairCommandIT extends AbstractCommandTest {
         assertTrue(out.toString().contains("Repaired: cluster/credentials (certificates ended "), this::output);
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+        assertTrue(out.toString().contains("No configuration drift found."), this::output);
     }
 
     @Test
@@ -116,15 +116,15 @@ class RepairCommandIT extends AbstractCommandTest {
         workbench.homelab().clock().sleep(Duration.ofDays(6));
         assertEquals(ExitCodes.DEGRADED, run("status", plan), this::output);
         assertTrue(
-                out.toString().contains("k3s's own certificates end on 2027-11-2")
-                        && out.toString().contains("Repair renews them."),
+                out.toString().contains("the k3s certificates expire on 2027-11-2")
+                        && out.toString().contains("Run Repair to renew them."),
                 this::output);
         run("status", plan, "--json");
         assertTrue(out.toString().contains("\"k3s-certificates-end\":\"2027-11-2"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Nothing had drifted."), this::output);
+        assertTrue(out.toString().contains("No configuration drift found."), this::output);
     }
 
     /** The certificates are valid for weeks, so the stopped server is started first. */
@@ -148,7 +148,7 @@ class RepairCommandIT extends AbstractCommandTest {
         run("repair", plan);
         String repaired = output();
         run("status", plan);
-        assertTrue(out.toString().contains("2 of 3 servers vote"), () -> repaired + output());
+        assertTrue(out.toString().contains("2 of 3 members healthy"), () -> repaired + output());
     }
 
     @Test

@@ -51,7 +51,7 @@ class RepositoryUnavailableIT extends AbstractCommandTest {
                 ExitCodes.OK,
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
                 this::output);
-        assertTrue(out.toString().contains("The node joins without the repository."), this::output);
+        assertTrue(out.toString().contains("the Git repository will not be updated"), this::output);
         assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
         workbench.homelab().setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, false);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);

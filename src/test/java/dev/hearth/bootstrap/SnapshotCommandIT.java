@@ -288,7 +288,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
         workbench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
         assertTrue(
-                out.toString().lines().anyMatch(line -> line.matches("now@node1 +node1 .* what it has now")),
+                out.toString().lines().anyMatch(line -> line.matches("now@node1 +node1 .* current state")),
                 this::output);
         interruptRestoreAt("cluster/restored-server", "now@node1");
         interruptRestoreAt("cluster/forget-restore", "now@node1");

@@ -22,8 +22,9 @@ class StatusCommandIT extends AbstractCommandTest {
         workbench.homelab().setFault(SimulatedFault.WRONG_SUDO_PASSWORD, true);
         assertNotEquals(ExitCodes.OK, run("status", plan, "--steps"), "whoever asks a machine is refused");
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
-        assertTrue(out.toString().contains("3 of 3 servers vote, 1 more may fail."), this::output);
-        assertTrue(out.toString().endsWith("Healthy: everything works." + System.lineSeparator()), this::output);
+        assertTrue(out.toString().contains("etcd: 3 of 3 members healthy; tolerates 1 failure."), this::output);
+        assertTrue(
+                out.toString().endsWith("Healthy: all health checks passed." + System.lineSeparator()), this::output);
         workbench.homelab().setPower("node3", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--json"), this::output);
         assertTrue(out.toString().contains("\"level\":\"degraded\""), this::output);
@@ -40,7 +41,7 @@ class StatusCommandIT extends AbstractCommandTest {
         workbench.homelab().setPower("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan), this::output);
         assertEquals("", err.toString());
-        assertTrue(out.toString().contains("Off, or not reachable: node2, node3."), this::output);
+        assertTrue(out.toString().contains("Offline or unreachable: node2, node3."), this::output);
         workbench.homelab().setPower("node1", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan, "--json"), this::output);
         assertTrue(

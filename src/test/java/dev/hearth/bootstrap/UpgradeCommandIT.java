@@ -192,7 +192,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
         assertTrue(
                 out.toString().indexOf("node3/upgrade              Done")
-                        < out.toString().indexOf("node4/upgrade              Working"),
+                        < out.toString().indexOf("node4/upgrade              Running"),
                 this::output);
         assertEquals(1, versions().size());
     }

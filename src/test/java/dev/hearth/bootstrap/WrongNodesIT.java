@@ -80,8 +80,8 @@ class WrongNodesIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, runWithNewConnections("repair --host-key " + hostKeyOption(1)), this::output);
         assertTrue(
                 out.toString()
-                        .contains("192.168.5.11: ssh-ed25519 key "
-                                + hostKeyOption(1).substring(6) + " is trusted from now on."),
+                        .contains("192.168.5.11: ssh-ed25519 host key "
+                                + hostKeyOption(1).substring(6) + " is now trusted."),
                 this::output);
         assertEquals(ExitCodes.OK, runWithNewConnections("repair"), this::output);
     }
@@ -110,7 +110,7 @@ class WrongNodesIT extends AbstractCommandTest {
         assertRefused(MUTATING_COMMANDS.getLast(), "Untrusted TLS certificate at 192.168.5.200");
         assertEquals(ExitCodes.DEGRADED, runWithNewConnections("status --steps"), this::output);
         assertTrue(
-                err.toString().contains(DIFFERENT_CLUSTER) && !out.toString().contains("does not answer"),
+                err.toString().contains(DIFFERENT_CLUSTER) && !out.toString().contains("API server unreachable"),
                 this::output);
         assertEquals(otherKubeconfig, workbench.kubeconfigs().load(kubeconfig), "it opens the cluster that was meant");
         workbench.kubeconfigs().delete(kubeconfig);

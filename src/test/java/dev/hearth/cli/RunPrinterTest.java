@@ -36,8 +36,8 @@ class RunPrinterTest {
                 .forEach(event -> printer.accept(new JournalEntry(1, Instant.EPOCH, event)));
         assertEquals(
                 List.of(
-                        "Arbeitet k3s active (running): Ändern k3s.service angehalten (node2)",
-                        "Prüft nach Pods in argocd: Node node2 fehlt 12.0 s",
+                        "Läuft k3s active (running): Ändern k3s.service angehalten (node2)",
+                        "Verifiziert Pods in argocd: Node node2 fehlt 12.0 s",
                         "Erledigt wurde angehalten 14.0 s"),
                 out.toString()
                         .lines()

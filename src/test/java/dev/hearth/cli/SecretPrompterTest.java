@@ -58,7 +58,7 @@ class SecretPrompterTest {
         inputs = Map.of(
                 "node1/sudo-password",
                 "canary",
-                "node3/sudo-password (Enter: the same as node2/sudo-password)",
+                "node3/sudo-password (press Enter to reuse node2/sudo-password)",
                 "other");
         List<NodeSpec> nodes = Stream.of("node1", "node2", "node3", "node4")
                 .map(SecretPrompterTest::nodeWithSudoPassword)
@@ -71,7 +71,7 @@ class SecretPrompterTest {
                                 .orElseThrow()
                                 .revealText())
                         .toList());
-        assertEquals("node2/sudo-password (Enter: the same as node1/sudo-password)", prompts.get(1));
+        assertEquals("node2/sudo-password (press Enter to reuse node1/sudo-password)", prompts.get(1));
     }
 
     @Test

@@ -33,8 +33,8 @@ class HealthTextTest {
         assertEquals(ClusterHealth.Level.HEALTHY, health.level(true));
         assertEquals(
                 List.of(
-                        "The API answers at pi's own address, 192.168.5.11: while pi is off, kubectl reaches nothing, and no node can join.",
-                        "The data is not in etcd, but in SQLite or in a database outside."),
+                        "API server reachable at 192.168.5.11, the IP of pi. While pi is offline, kubectl cannot connect and no node can join.",
+                        "The datastore is SQLite or an external database, not embedded etcd."),
                 HealthText.describe(health, singleServerSpec(), texts));
     }
 
@@ -42,7 +42,7 @@ class HealthTextTest {
     void explainsImpactWhenApiAtServerIpIsUnreachable() {
         ClusterHealth health = new ClusterHealth(false, new Quorum(1), 0, Set.of(), true, Map.of());
         assertEquals(
-                "The API does not answer at pi's own address, 192.168.5.11: until it does, kubectl reaches nothing, and no node can join.",
+                "API server unreachable at 192.168.5.11, the IP of pi. Until it is back, kubectl cannot connect and no node can join.",
                 HealthText.describe(health, singleServerSpec(), texts).getFirst());
     }
 }

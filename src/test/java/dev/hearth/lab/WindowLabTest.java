@@ -64,7 +64,7 @@ class WindowLabTest {
             long start = System.nanoTime();
             buildCluster();
             Lab.report("build in the UI", Lab.secondsSince(start));
-            assertHealthy("3 of 3 servers vote");
+            assertHealthy("3 of 3 members healthy");
             takeAndRestoreSnapshot();
         });
     }
@@ -216,7 +216,7 @@ class WindowLabTest {
         keys.tabTo("aftercare-go").press(KeyCode.ENTER);
         awaitMaintenanceRun();
         assertFalse(kubectl("get", "configmaps", "-o", "name").contains("later"));
-        assertHealthy("3 of 3 servers vote");
+        assertHealthy("3 of 3 members healthy");
     }
 
     /** Waits for a maintenance run to finish, then returns to the cluster page. */

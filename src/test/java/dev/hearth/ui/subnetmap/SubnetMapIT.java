@@ -165,7 +165,7 @@ class SubnetMapIT {
         Fx.run(() -> ((Button) stage.getScene().lookup("#map-whole")).fire());
         assertEquals(65_536, visibleCellCount());
         Fx.run(() -> new Robot().mouseMove(screenPosition("10.20.255.199")));
-        assertTrue(cursorText().endsWith("the shared address"), this::cursorText);
+        assertTrue(cursorText().endsWith("the virtual IP"), this::cursorText);
     }
 
     @Test
@@ -186,7 +186,7 @@ class SubnetMapIT {
                         .toList());
             }
             assertEquals(
-                    List.of("192.168.1.12", "Conflict: node2, Shared address", ""),
+                    List.of("192.168.1.12", "Conflict: node2, Virtual IP", ""),
                     rows.stream()
                             .filter(row -> row.getFirst().equals("192.168.1.12"))
                             .findFirst()

@@ -121,11 +121,11 @@ class PageScreenshotsIT {
                     assertEquals(
                             List.of(
                                     "Healthy, 2 h ago",
-                                    "Degraded: 2 of 3 servers vote, 20 min ago",
+                                    "Degraded: 2 of 3 etcd members healthy, 20 min ago",
                                     "Degraded, 5 min ago",
                                     "Broken, just now",
-                                    "Built 3 days ago, not looked at since",
-                                    "Begun, not finished, 45 min ago"),
+                                    "Built 3 days ago, not checked since",
+                                    "Build incomplete, 45 min ago"),
                             window.session.view().lookupAll("#recent .h-state").stream()
                                     .map(state -> ((Labeled) state).getText())
                                     .toList());
@@ -262,7 +262,7 @@ class PageScreenshotsIT {
                 "it is said that this takes its time",
                 () -> stage.getScene().getRoot().lookupAll(".h-running").stream()
                         .anyMatch(node ->
-                                node instanceof Labeled label && label.getText().startsWith("Looking at all nodes")));
+                                node instanceof Labeled label && label.getText().startsWith("Checking all nodes")));
         Fx.run(() -> window.session.view().requestFocus());
         Screenshots.takeInBothThemes(stage, "nodes-checking", window.session.view()::show);
         Fx.run(() -> click(window, "#preflight-run"));

@@ -219,7 +219,7 @@ class PlatformScreenshotsIT {
                 window -> {
                     click(window, "#git-test");
                     assertTrue(window.session.view().lookupAll("#git-test-result .label").stream()
-                            .anyMatch(label -> ((Labeled) label).getText().equals("Branches there: dev, main")));
+                            .anyMatch(label -> ((Labeled) label).getText().equals("Branches: dev, main")));
                 });
     }
 

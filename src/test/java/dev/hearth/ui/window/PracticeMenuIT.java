@@ -69,10 +69,10 @@ class PracticeMenuIT {
             app.startPractice();
             assertEquals("Practice", badgeText(app));
             choose(app, "mishap-vip-taken");
-            assertEquals("Practice: 1 thing goes wrong", badgeText(app));
+            assertEquals("Practice: 1 fault active", badgeText(app));
             app.screenshot("practice-story");
             choose(app, "mishap-slow-join");
-            assertEquals("Practice: 2 things go wrong", badgeText(app));
+            assertEquals("Practice: 2 faults active", badgeText(app));
         }
     }
 
@@ -124,7 +124,7 @@ class PracticeMenuIT {
                             .getValue()),
                     "nothing is left to be entered");
             assertEquals(
-                    "The DNS credential may look but not change. Rehearse the practice key on DNS & certificates.",
+                    "The DNS credentials are read-only. Test the DNS credentials on the DNS & certificates page.",
                     guideText(app));
             fire(app, "rehearse");
             awaitGuideNamesProblem(app, "Access denied by Amazon Route 53: missing permission");
@@ -167,9 +167,7 @@ class PracticeMenuIT {
      * @param title the problem title, with its placeholders filled in
      */
     private static void awaitGuideNamesProblem(AppFixture app, String title) {
-        Fx.await(
-                "Hearth says: " + title,
-                () -> guideText(app).equals(TEXTS.get("story.named", Map.of("problem", title))));
+        Fx.await("Detected: " + title, () -> guideText(app).equals(TEXTS.get("story.named", Map.of("problem", title))));
     }
 
     private static String guideText(AppFixture app) {

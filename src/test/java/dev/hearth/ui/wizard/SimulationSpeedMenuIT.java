@@ -37,7 +37,7 @@ class SimulationSpeedMenuIT {
                             .toList());
             Fx.run(() -> menu.getItems().getLast().fire());
             assertEquals(20, speed.factor());
-            assertEquals("Speed: 20 times as fast", button.getAccessibleText());
+            assertEquals("Speed: 20× real time", button.getAccessibleText());
             Fx.run(() -> button.getItems().getFirst().fire());
             assertEquals("1×", Fx.get(button::getText));
             assertEquals(

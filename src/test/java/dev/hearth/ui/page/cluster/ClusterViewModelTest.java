@@ -222,7 +222,7 @@ class ClusterViewModelTest {
                 List.of(status("node1/connect"), status("node1/config"), status("node2/install")));
         fake.reportNodes("True", "True", "True");
         model.select(fake.ordinal("node1/connect"));
-        assertEquals("Not seen", model.labels().status(status("node1/connect")));
+        assertEquals("Unknown", model.labels().status(status("node1/connect")));
         assertEquals(
                 "asked",
                 model.detailProperty()

@@ -67,7 +67,7 @@ class MaintenanceDialogScreenshotIT {
                 "Unknown",
                 List.of(snapshot("node1", EtcdSnapshot.currentStateName("node1"), 0)),
                 scene -> assertEquals(
-                        "_Begin anew", ((Labeled) scene.lookup("#aftercare-go")).getText(), "it goes back to nothing"));
+                        "_Reset etcd", ((Labeled) scene.lookup("#aftercare-go")).getText(), "it goes back to nothing"));
     }
 
     @Test
@@ -90,7 +90,9 @@ class MaintenanceDialogScreenshotIT {
         takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, "Unknown", scene -> {
             selectThirdNode(scene);
             assertTrue(
-                    ((Labeled) scene.lookup("#aftercare-quorum")).getText().startsWith("Now 0 of 3 servers may fail."),
+                    ((Labeled) scene.lookup("#aftercare-quorum"))
+                            .getText()
+                            .startsWith("Currently 0 of 3 servers can fail."),
                     "it failed already");
         });
     }

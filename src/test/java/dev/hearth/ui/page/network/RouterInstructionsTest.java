@@ -45,8 +45,8 @@ class RouterInstructionsTest {
         assertTrue(
                 text.contains(
                         router == RouterType.OPENWRT
-                                ? "# node3, 192.168.1.13: nobody"
-                                : "the hardware address of node3"),
+                                ? "# node3, 192.168.1.13: MAC address unknown"
+                                : "MAC address of node3"),
                 "nobody saw it: " + text);
     }
 

@@ -28,7 +28,7 @@ class NodesPageIT {
         runChecks(stage);
         assertEquals(before, editorLeftEdge(stage));
         assertEquals(
-                List.of("All nodes are ready: 7 checks, nothing in the way.", "6 checks are fine"),
+                List.of("All nodes are ready: 7 checks, no blocking problems.", "6 checks passed"),
                 Fx.get(() -> stage.getScene().getRoot().lookupAll(".label").stream()
                         .map(label -> ((Labeled) label).getText())
                         .filter(text -> text.contains(" checks"))

@@ -132,7 +132,7 @@ class ReviewPageIT {
         Fx.run(() -> ((TextField) node("#changes-search")).setText("restart NODE2"));
         Screenshots.settle(stage);
         assertEquals(
-                "1 of the plan's " + changeCount + " changes shown",
+                "Showing 1 of " + changeCount + " changes",
                 Fx.get(() -> ((Labeled) node("#changes-counted")).getText()));
         assertTrue(Fx.get(() -> isShown("#changes-node2 .h-change-row")), "what was looked for is not folded");
         Fx.run(() -> ((TextField) node("#changes-search")).setText("no such thing"));

@@ -159,7 +159,7 @@ class RunPageIT {
         Stage stage = open(Theme.LIGHT);
         scenario.runUntilJoins().startJoin("node2/join-server", 4);
         Region activity = (Region) find(stage, "#run-now");
-        Fx.await("it waits", () -> ((Labeled) activity).getText().contains("of usually"));
+        Fx.await("it waits", () -> ((Labeled) activity).getText().contains("elapsed (usually"));
         resize(stage, WIDTH / 2);
         assertEquals(
                 List.of(),
@@ -168,7 +168,7 @@ class RunPageIT {
                         .toList());
         double height = activity.getHeight();
         scenario.satisfyStep("node2/join-server", "Ready");
-        Fx.await("it is over", () -> !((Labeled) activity).getText().contains("of usually"));
+        Fx.await("it is over", () -> !((Labeled) activity).getText().contains("elapsed (usually"));
         Screenshots.settle(stage);
         assertEquals(height, activity.getHeight());
         scenario.end(RunEvent.Outcome.CANCELLED);
@@ -311,7 +311,7 @@ class RunPageIT {
         Stage stage = open(Theme.LIGHT);
         ComboBox<String> target = Fx.get(() -> targetFilter(stage));
         assertEquals(
-                List.of("All places", "In the cluster", "On this computer", "node1", "node2", "node3"),
+                List.of("All targets", "In the cluster", "On this computer", "node1", "node2", "node3"),
                 Fx.get(() -> target.getItems().stream()
                         .map(target.getConverter()::toString)
                         .sorted(Comparator.comparing(word -> word.startsWith("node")))

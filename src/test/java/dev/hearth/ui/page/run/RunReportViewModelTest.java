@@ -97,7 +97,7 @@ class RunReportViewModelTest {
         reports.openPreview(step -> List.of());
         reports.save();
         assertTrue(
-                model.noticeProperty().get().startsWith("The report was not saved"),
+                model.noticeProperty().get().startsWith("Could not save the report"),
                 model.noticeProperty().get());
     }
 }

@@ -93,7 +93,7 @@ class RunViewModelIT {
         StepDetail detail = model.detailProperty().get().orElseThrow();
         assertEquals(StepStatus.VERIFYING, detail.status());
         assertEquals(
-                "polling Node node2, last answer Ready=True EtcdIsVoter=False, 0:10 of usually 0:45",
+                "waiting for Node node2, last status: Ready=True EtcdIsVoter=False, 0:10 elapsed (usually 0:45)",
                 fact(detail, "wait"));
         assertEquals("Node absent", fact(detail, "why"));
         assertTrue(fact(detail, "after").contains(texts.get("edge.learner")), fact(detail, "after"));
@@ -103,7 +103,7 @@ class RunViewModelIT {
         assertTrue(
                 model.detailProperty().get().orElseThrow().slow(), "longer than usual is said, long before it fails");
         assertTrue(
-                model.activityProperty().get().contains("1:40 of usually 0:45"),
+                model.activityProperty().get().contains("1:40 elapsed (usually 0:45)"),
                 model.activityProperty().get());
     }
 

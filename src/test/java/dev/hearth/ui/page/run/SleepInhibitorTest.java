@@ -24,7 +24,7 @@ class SleepInhibitorTest {
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.onEnter();
         scenario.runUntilJoins();
-        assertEquals(List.of("awake: The cluster homelab is being changed"), desktop.events);
+        assertEquals(List.of("awake: Hearth is changing the cluster homelab"), desktop.events);
         model.stop(RunEvent.CancelMode.FINISH_STEPS);
         assertEquals(1, desktop.events.size(), "steps at work finish: the run goes on");
         scenario.end(RunEvent.Outcome.CANCELLED);

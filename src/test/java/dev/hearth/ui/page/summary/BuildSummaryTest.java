@@ -152,7 +152,7 @@ class BuildSummaryTest {
 
     @Test
     void pointsToHostsFileWithoutPublicDomain() {
-        assertTrue(dnsInstructions("home.example.com", "Linux").contains("at the domain's provider"));
+        assertTrue(dnsInstructions("home.example.com", "Linux").contains("at your DNS provider"));
         assertTrue(dnsInstructions("home.arpa", "Linux")
                 .startsWith("These pages open on this computer once the line below is at the end of /etc/hosts;"));
         assertTrue(dnsInstructions("attic.home.arpa", "Windows 11")

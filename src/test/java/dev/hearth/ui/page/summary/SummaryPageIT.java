@@ -85,7 +85,7 @@ class SummaryPageIT {
         fake.journal = entries;
         model.onEnter();
         assertEquals(
-                "The last failover drill was 3 days ago: another server took the shared address, and the API was silent for 3.2 s.",
+                "Last failover test (3 days ago): another server took over the virtual IP, and the API server was unreachable for 3.2 s.",
                 model.failoverTextProperty().getValue());
     }
 

@@ -110,9 +110,9 @@ class AddNodeDialogIT {
         assertEquals("growth-passphrase", focused(stage), "that of all nodes stands there already");
         workbench.accessProblem = Optional.empty();
         type(stage, "growth-passphrase");
-        assertEquals("_Look again", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
+        assertEquals("Re_fresh", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
         fire(stage, "growth-next");
-        assertEquals("_Add it", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
+        assertEquals("_Add node", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
         fire(stage, "growth-back");
         workbench.accessProblem = Optional.of(Problem.blocking(
                 ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));

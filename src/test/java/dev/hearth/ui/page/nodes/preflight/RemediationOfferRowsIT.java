@@ -80,7 +80,7 @@ class RemediationOfferRowsIT {
         assertTrue(
                 Fx.get(() -> ((ButtonBase) stage.getScene().lookup("#mend-old-vip-node2-old-vip"))
                         .getText()
-                        .startsWith("Take it back")),
+                        .startsWith("Undo")),
                 "both say so");
         assertTrue(!isBlocked(window), "nothing else stops the build");
         assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
