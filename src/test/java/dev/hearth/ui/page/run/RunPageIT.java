@@ -311,7 +311,7 @@ class RunPageIT {
         Stage stage = open(Theme.LIGHT);
         ComboBox<String> target = Fx.get(() -> targetFilter(stage));
         assertEquals(
-                List.of("All targets", "In the cluster", "On this computer", "node1", "node2", "node3"),
+                List.of("All hosts", "In the cluster", "On this computer", "node1", "node2", "node3"),
                 Fx.get(() -> target.getItems().stream()
                         .map(target.getConverter()::toString)
                         .sorted(Comparator.comparing(word -> word.startsWith("node")))
