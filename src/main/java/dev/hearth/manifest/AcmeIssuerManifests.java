@@ -45,8 +45,7 @@ public final class AcmeIssuerManifests {
     public static String credentialKey(DnsProvider provider) {
         return switch (provider) {
             case DnsProvider.Route53 route53 -> "secret-access-key";
-            case DnsProvider.Cloudflare cloudflare -> "api-token";
-            case DnsProvider.DigitalOcean digitalOcean -> "access-token";
+            case DnsProvider.TokenProvider token -> token.secretKey();
             case DnsProvider.Rfc2136 rfc2136 -> "tsig-secret-key";
         };
     }
@@ -58,8 +57,7 @@ public final class AcmeIssuerManifests {
                     case DnsProvider.Route53 route53 -> " " + route53.accessKeyId();
                     case DnsProvider.Rfc2136 rfc2136 ->
                         " " + rfc2136.server() + ":" + rfc2136.port() + " " + rfc2136.keyName();
-                    case DnsProvider.Cloudflare cloudflare -> "";
-                    case DnsProvider.DigitalOcean digitalOcean -> "";
+                    case DnsProvider.TokenProvider token -> "";
                 };
     }
 
@@ -86,10 +84,7 @@ public final class AcmeIssuerManifests {
                 CustomResources.orderedMap("name", CREDENTIAL.name(), "key", credentialKey(provider));
         return switch (provider) {
             case DnsProvider.Route53 route53 -> route53(route53, secret);
-            case DnsProvider.Cloudflare cloudflare ->
-                CustomResources.orderedMap("cloudflare", CustomResources.orderedMap("apiTokenSecretRef", secret));
-            case DnsProvider.DigitalOcean digitalOcean ->
-                CustomResources.orderedMap("digitalocean", CustomResources.orderedMap("tokenSecretRef", secret));
+            case DnsProvider.TokenProvider token -> token.solver(secret);
             case DnsProvider.Rfc2136 rfc2136 ->
                 CustomResources.orderedMap(
                         "rfc2136",

@@ -2,9 +2,11 @@
 package dev.hearth.adapter.dns;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.DnsApi;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +15,10 @@ import java.util.Set;
 
 /** Client for Cloudflare's API v4. It uses an API token, never the global API key, which has unrestricted access. */
 final class CloudflareApi implements DnsApi {
+    static final TokenApiAdapter ADAPTER = new TokenApiAdapter(
+            new DnsProvider.Cloudflare(), URI.create("https://api.cloudflare.com/client/v4"), CloudflareApi::new);
+
+    private static final HttpDnsProvider PROVIDER = HttpDnsProvider.of(ADAPTER.provider());
     private static final int TTL = 60;
     private static final Set<Integer> RECORD_EXISTS_CODES = Set.of(81057, 81058);
     private static final int RECORD_NOT_FOUND_CODE = 81044;
@@ -36,7 +42,7 @@ final class CloudflareApi implements DnsApi {
                             zone.path("id").asText(), zone.path("name").asText())));
             pages = response.body().path("result_info").path("total_pages").asInt(1);
         }
-        return HttpDnsProvider.CLOUDFLARE.findEnclosingZone(name, zones);
+        return PROVIDER.findEnclosingZone(name, zones);
     }
 
     @Override
@@ -99,15 +105,15 @@ final class CloudflareApi implements DnsApi {
         String detail = "HTTP " + response.status() + " " + response.body().path("errors");
         boolean invalid = detail.contains("Invalid access token") || detail.contains("Invalid API Token");
         if (codes.contains(6003)) {
-            return HttpDnsProvider.CLOUDFLARE.malformedCredential().withDetail(detail);
+            return PROVIDER.malformedCredential().withDetail(detail);
         }
         boolean unauthenticated = codes.contains(10000) && permission.equals("Zone:Read");
         if (response.status() == 401 || invalid || unauthenticated) {
-            return HttpDnsProvider.CLOUDFLARE.unknownCredential("API token").withDetail(detail);
+            return PROVIDER.unknownCredential("API token").withDetail(detail);
         }
         return response.status() == 403
-                ? HttpDnsProvider.CLOUDFLARE.forbidden(permission).withDetail(detail)
-                : HttpDnsProvider.CLOUDFLARE.rejected(name, detail);
+                ? PROVIDER.forbidden(permission).withDetail(detail)
+                : PROVIDER.rejected(name, detail);
     }
 
     private static Set<Integer> errorCodes(JsonNode body) {

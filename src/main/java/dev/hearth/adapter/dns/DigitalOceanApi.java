@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.dns;
 
+import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.DnsApi;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** Client for DigitalOcean's API v2, using a personal access token. */
 final class DigitalOceanApi implements DnsApi {
+    static final TokenApiAdapter ADAPTER = new TokenApiAdapter(
+            new DnsProvider.DigitalOcean(), URI.create("https://api.digitalocean.com/v2"), DigitalOceanApi::new);
+
+    private static final HttpDnsProvider PROVIDER = HttpDnsProvider.of(ADAPTER.provider());
     private static final int TTL = 60;
     private static final int PAGE_SIZE = 200;
     private final RestClient rest;
@@ -33,7 +39,7 @@ final class DigitalOceanApi implements DnsApi {
                             domain.path("name").asText(), domain.path("name").asText())));
             hasNextPage = response.body().path("links").path("pages").has("next");
         }
-        return HttpDnsProvider.DIGITAL_OCEAN.findEnclosingZone(name, zones);
+        return PROVIDER.findEnclosingZone(name, zones);
     }
 
     @Override
@@ -101,9 +107,9 @@ final class DigitalOceanApi implements DnsApi {
                 "HTTP " + response.status() + " " + response.body().path("id").asText() + " "
                         + response.body().path("message").asText();
         Problem problem = switch (response.status()) {
-            case 401 -> HttpDnsProvider.DIGITAL_OCEAN.unknownCredential("personal access token");
-            case 403 -> HttpDnsProvider.DIGITAL_OCEAN.forbidden(permission);
-            default -> HttpDnsProvider.DIGITAL_OCEAN.rejected(name, "");
+            case 401 -> PROVIDER.unknownCredential("personal access token");
+            case 403 -> PROVIDER.forbidden(permission);
+            default -> PROVIDER.rejected(name, "");
         };
         throw problem.withDetail(detail).asException();
     }

@@ -6,9 +6,15 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.DnsApi;
 import dev.hearth.port.DnsApiFactory;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
 
 /** Opens API clients for the DNS providers that cert-manager supports without a webhook. */
 public final class DnsProviderApis implements DnsApiFactory {
+    private static final List<TokenApiAdapter> TOKEN_ADAPTERS = List.of(CloudflareApi.ADAPTER, DigitalOceanApi.ADAPTER);
+
+    private final List<TokenApiAdapter> tokenAdapters;
     private final DnsProviderEndpoints endpoints;
     private final RateLimitRetry rateLimitRetry;
 
@@ -18,6 +24,12 @@ public final class DnsProviderApis implements DnsApiFactory {
 
     /** Creates an instance with custom endpoints, for tests. */
     DnsProviderApis(DnsProviderEndpoints endpoints, RateLimitRetry rateLimitRetry) {
+        this(TOKEN_ADAPTERS, endpoints, rateLimitRetry);
+    }
+
+    DnsProviderApis(
+            List<TokenApiAdapter> tokenAdapters, DnsProviderEndpoints endpoints, RateLimitRetry rateLimitRetry) {
+        this.tokenAdapters = List.copyOf(tokenAdapters);
         this.endpoints = endpoints;
         this.rateLimitRetry = rateLimitRetry;
     }
@@ -31,19 +43,18 @@ public final class DnsProviderApis implements DnsApiFactory {
                         HttpDnsProvider.AWS.requireWellFormed(credential),
                         endpoints.route53(),
                         rateLimitRetry);
-            case DnsProvider.Cloudflare account ->
-                new CloudflareApi(new RestClient(
-                        endpoints.cloudflare(),
-                        HttpDnsProvider.CLOUDFLARE.requireWellFormed(credential),
-                        HttpDnsProvider.CLOUDFLARE,
-                        rateLimitRetry));
-            case DnsProvider.DigitalOcean account ->
-                new DigitalOceanApi(new RestClient(
-                        endpoints.digitalOcean(),
-                        HttpDnsProvider.DIGITAL_OCEAN.requireWellFormed(credential),
-                        HttpDnsProvider.DIGITAL_OCEAN,
-                        rateLimitRetry));
+            case DnsProvider.TokenProvider account -> openTokenApi(account, credential);
             case DnsProvider.Rfc2136 server -> new Rfc2136Api(server, credential);
         };
+    }
+
+    private DnsApi openTokenApi(DnsProvider.TokenProvider provider, Secret token) throws ProblemException {
+        TokenApiAdapter adapter = tokenAdapters.stream()
+                .filter(each -> each.provider().id().equals(provider.id()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no adapter for the DNS provider " + provider.id()));
+        HttpDnsProvider http = HttpDnsProvider.of(provider);
+        URI endpoint = Objects.requireNonNullElse(endpoints.tokenApi(), adapter.endpoint());
+        return adapter.client().apply(new RestClient(endpoint, http.requireWellFormed(token), http, rateLimitRetry));
     }
 }

@@ -5,14 +5,13 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base URLs of the DNS providers' APIs.
+ * Replaces the base URLs of the DNS providers' APIs.
  *
  * @param route53 null to use the SDK's default
- * @param cloudflare without a trailing slash
- * @param digitalOcean without a trailing slash
+ * @param tokenApi the URL for every token-only provider, without a trailing slash; null to use each provider's own
  */
-public record DnsProviderEndpoints(@Nullable URI route53, URI cloudflare, URI digitalOcean) {
-    /** The providers' public endpoints. */
-    public static final DnsProviderEndpoints PRODUCTION = new DnsProviderEndpoints(
-            null, URI.create("https://api.cloudflare.com/client/v4"), URI.create("https://api.digitalocean.com/v2"));
+public record DnsProviderEndpoints(
+        @Nullable URI route53, @Nullable URI tokenApi) {
+    /** Uses the providers' public endpoints. */
+    public static final DnsProviderEndpoints PRODUCTION = new DnsProviderEndpoints(null, null);
 }

@@ -15,17 +15,12 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 /** A DNS provider with an HTTP API, and the factory for its problems. */
-enum HttpDnsProvider {
-    AWS(DnsProvider.Route53.TITLE, DnsProvider.Route53.CREDENTIALS_URL),
-    CLOUDFLARE(DnsProvider.Cloudflare.TITLE, DnsProvider.Cloudflare.CREDENTIALS_URL),
-    DIGITAL_OCEAN(DnsProvider.DigitalOcean.TITLE, DnsProvider.DigitalOcean.CREDENTIALS_URL);
+record HttpDnsProvider(String title, String credentialsUrl) {
+    static final HttpDnsProvider AWS =
+            new HttpDnsProvider(DnsProvider.Route53.TITLE, DnsProvider.Route53.CREDENTIALS_URL);
 
-    private final String title;
-    private final String credentialsUrl;
-
-    HttpDnsProvider(String title, String credentialsUrl) {
-        this.title = title;
-        this.credentialsUrl = credentialsUrl;
+    static HttpDnsProvider of(DnsProvider provider) {
+        return new HttpDnsProvider(provider.title(), provider.credentialsUrl());
     }
 
     /**

@@ -4,7 +4,9 @@ package dev.hearth.domain.cluster;
 import dev.hearth.domain.network.AddressClaims;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.Lan;
+import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.platform.TokenProviders;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -30,6 +32,11 @@ public final class ClusterDraftValidator {
     private ClusterDraftValidator() {}
 
     public static ValidationResult validate(ClusterDraft draft) {
+        return validate(draft, TokenProviders.ALL);
+    }
+
+    /** Validates a draft that may name any of the given token-only DNS providers. */
+    public static ValidationResult validate(ClusterDraft draft, List<DnsProvider.TokenProvider> tokenProviders) {
         DraftProblemCollector problems = new DraftProblemCollector();
         Optional<String> name =
                 problems.parseRequired(FieldPath.of("name"), draft.name(), "label", FieldValidators::label);
@@ -39,7 +46,7 @@ public final class ClusterDraftValidator {
         AddressConflictValidator addresses = new AddressConflictValidator(draft, network, nodes);
         addresses.validate(problems);
         NodeListValidator.validate(draft, nodes, problems);
-        Optional<PlatformSpec> platform = PlatformDraftParser.parse(draft, network, problems);
+        Optional<PlatformSpec> platform = PlatformDraftParser.parse(draft, network, tokenProviders, problems);
         DownloadSources sources = parseSources(draft.advanced(), problems);
         Optional<StepOrder> order = problems.parseOptional(
                 FieldPath.of("advanced.order"), draft.advanced().order(), "order", ClusterDraftValidator::parseOrder);
@@ -109,7 +116,8 @@ public final class ClusterDraftValidator {
      */
     public static Optional<PlatformSpec> parsePlatform(ClusterDraft draft) {
         DraftProblemCollector ignoredProblems = new DraftProblemCollector();
-        return PlatformDraftParser.parse(draft, ParsedNetwork.parse(draft.network(), ignoredProblems), ignoredProblems);
+        return PlatformDraftParser.parse(
+                draft, ParsedNetwork.parse(draft.network(), ignoredProblems), TokenProviders.ALL, ignoredProblems);
     }
 
     private static AddressConflictValidator createAddressValidator(ClusterDraft draft) {

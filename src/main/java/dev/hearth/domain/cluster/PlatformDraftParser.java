@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Parses the platform settings of a draft. The defaults are a private CA for home.arpa, no Git repository, and a
@@ -26,15 +27,22 @@ final class PlatformDraftParser {
     private final ClusterDraft draft;
     private final ClusterDraft.Platform input;
     private final DraftProblemCollector problems;
+    private final List<DnsProvider.TokenProvider> tokenProviders;
 
-    private PlatformDraftParser(ClusterDraft draft, DraftProblemCollector problems) {
+    private PlatformDraftParser(
+            ClusterDraft draft, List<DnsProvider.TokenProvider> tokenProviders, DraftProblemCollector problems) {
+        this.tokenProviders = tokenProviders;
         this.draft = draft;
         this.input = draft.platform();
         this.problems = problems;
     }
 
     /** Returns the platform specification, or empty if only the control plane is requested or a value is invalid. */
-    static Optional<PlatformSpec> parse(ClusterDraft draft, ParsedNetwork network, DraftProblemCollector problems) {
+    static Optional<PlatformSpec> parse(
+            ClusterDraft draft,
+            ParsedNetwork network,
+            List<DnsProvider.TokenProvider> tokenProviders,
+            DraftProblemCollector problems) {
         String scope = draft.platform().scope();
         Optional<String> parsedScope = problems.parseOptional(
                 FieldPath.of("scope"),
@@ -43,7 +51,9 @@ final class PlatformDraftParser {
                 text -> SshSettingsParser.oneOf(text, "platform", "control-plane"));
         boolean platform =
                 scope.isBlank() || parsedScope.filter("platform"::equals).isPresent();
-        return platform ? new PlatformDraftParser(draft, problems).parsePlatform(network) : Optional.empty();
+        return platform
+                ? new PlatformDraftParser(draft, tokenProviders, problems).parsePlatform(network)
+                : Optional.empty();
     }
 
     private Optional<PlatformSpec> parsePlatform(ParsedNetwork network) {
@@ -68,19 +78,17 @@ final class PlatformDraftParser {
 
     private Optional<CertificateSource> parseCertificates() {
         ClusterDraft.Certificates certificates = input.certificates();
+        String[] knownIds = Stream.concat(
+                        Stream.of("private-ca", DnsProvider.Route53.ID, DnsProvider.Rfc2136.ID),
+                        tokenProviders.stream().map(DnsProvider::id))
+                .toArray(String[]::new);
         Optional<String> kind = certificates.provider().isBlank()
                 ? Optional.of("private-ca")
                 : problems.parseOptional(
                         FieldPath.of("certificates.provider"),
                         certificates.provider(),
                         "provider",
-                        text -> SshSettingsParser.oneOf(
-                                text,
-                                "private-ca",
-                                DnsProvider.Route53.ID,
-                                DnsProvider.Cloudflare.ID,
-                                DnsProvider.DigitalOcean.ID,
-                                DnsProvider.Rfc2136.ID));
+                        text -> SshSettingsParser.oneOf(text, knownIds));
         return kind.flatMap(name -> name.equals("private-ca")
                 ? Optional.of(new CertificateSource.PrivateCa())
                 : parseAcme(name, certificates));
@@ -99,8 +107,11 @@ final class PlatformDraftParser {
         return switch (kind) {
             case DnsProvider.Route53.ID -> parseRoute53(certificates.route53());
             case DnsProvider.Rfc2136.ID -> parseRfc2136(certificates.rfc2136());
-            case DnsProvider.DigitalOcean.ID -> Optional.of(new DnsProvider.DigitalOcean());
-            default -> Optional.of(new DnsProvider.Cloudflare());
+            default ->
+                tokenProviders.stream()
+                        .filter(provider -> provider.id().equals(kind))
+                        .map(DnsProvider.class::cast)
+                        .findFirst();
         };
     }
 

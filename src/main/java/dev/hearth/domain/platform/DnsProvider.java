@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.platform;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,42 @@ public sealed interface DnsProvider {
 
     /** Returns the HTTPS URL of the page where credentials are created, or the server name for a self-hosted server. */
     String credentialsUrl();
+
+    /**
+     * Returns the provider's settings, without the secret, as they are stored with a successful credential test. The
+     * format must not change, or every stored result would be discarded.
+     */
+    String storedSettings();
+
+    /**
+     * Describes a provider whose only setting is an API token. The plan parser, the ClusterIssuer and the wizard need
+     * nothing else, once the description is listed in {@link TokenProviders#ALL}.
+     */
+    non-sealed interface TokenProvider extends DnsProvider {
+        /** Returns the key under which the Kubernetes Secret stores the token. */
+        String secretKey();
+
+        /**
+         * Returns the {@code dns01} section of cert-manager's solver. Maps with several entries need a stable order,
+         * because the manifest is compared with the one in Git.
+         *
+         * @param secretRef the name and key of the token's Secret
+         */
+        Map<String, Object> solver(Map<String, Object> secretRef);
+
+        /** Returns the least-privilege permissions for a token, one per line, in the provider's own terms. */
+        String minimumPermissions(String zone);
+
+        /** Returns the URL at which a new token is created. */
+        default String newTokenUrl() {
+            return credentialsUrl();
+        }
+
+        @Override
+        default String storedSettings() {
+            return title() + "[]";
+        }
+    }
 
     /**
      * Amazon Route 53. The secret is the secret access key.
@@ -42,49 +79,81 @@ public sealed interface DnsProvider {
         public String credentialsUrl() {
             return CREDENTIALS_URL;
         }
+
+        @Override
+        public String storedSettings() {
+            return "Route53[accessKeyId=" + accessKeyId + ", zoneId=" + zoneId + ", region=" + region + "]";
+        }
     }
 
     /** Cloudflare. The secret is an API token with Zone:Read and DNS:Edit. */
-    record Cloudflare() implements DnsProvider {
-        public static final String ID = "cloudflare";
-        public static final String TITLE = "Cloudflare";
-        public static final String CREDENTIALS_URL = "https://dash.cloudflare.com/profile/api-tokens";
-
+    record Cloudflare() implements TokenProvider {
         @Override
         public String id() {
-            return ID;
+            return "cloudflare";
         }
 
         @Override
         public String title() {
-            return TITLE;
+            return "Cloudflare";
         }
 
         @Override
         public String credentialsUrl() {
-            return CREDENTIALS_URL;
+            return "https://dash.cloudflare.com/profile/api-tokens";
+        }
+
+        @Override
+        public String secretKey() {
+            return "api-token";
+        }
+
+        @Override
+        public Map<String, Object> solver(Map<String, Object> secretRef) {
+            return Map.of("cloudflare", Map.of("apiTokenSecretRef", secretRef));
+        }
+
+        @Override
+        public String minimumPermissions(String zone) {
+            return "Zone / Zone / Read\nZone / DNS / Edit\nZone Resources: Include / Specific zone / " + zone;
         }
     }
 
     /** DigitalOcean. The secret is a personal access token with write scope. */
-    record DigitalOcean() implements DnsProvider {
-        public static final String ID = "digitalocean";
-        public static final String TITLE = "DigitalOcean";
-        public static final String CREDENTIALS_URL = "https://cloud.digitalocean.com/account/api/tokens";
-
+    record DigitalOcean() implements TokenProvider {
         @Override
         public String id() {
-            return ID;
+            return "digitalocean";
         }
 
         @Override
         public String title() {
-            return TITLE;
+            return "DigitalOcean";
         }
 
         @Override
         public String credentialsUrl() {
-            return CREDENTIALS_URL;
+            return "https://cloud.digitalocean.com/account/api/tokens";
+        }
+
+        @Override
+        public String newTokenUrl() {
+            return credentialsUrl() + "/new";
+        }
+
+        @Override
+        public String secretKey() {
+            return "access-token";
+        }
+
+        @Override
+        public Map<String, Object> solver(Map<String, Object> secretRef) {
+            return Map.of("digitalocean", Map.of("tokenSecretRef", secretRef));
+        }
+
+        @Override
+        public String minimumPermissions(String zone) {
+            return "domain:create\ndomain:read\ndomain:update\ndomain:delete";
         }
     }
 
@@ -111,6 +180,12 @@ public sealed interface DnsProvider {
         @Override
         public String credentialsUrl() {
             return server;
+        }
+
+        @Override
+        public String storedSettings() {
+            return "Rfc2136[server=" + server + ", port=" + port + ", keyName=" + keyName + ", algorithm="
+                    + algorithm.name() + "]";
         }
     }
 }

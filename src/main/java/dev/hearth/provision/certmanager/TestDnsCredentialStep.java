@@ -56,7 +56,7 @@ final class TestDnsCredentialStep implements Step {
         this.secrets = services.recoveryStorage().secrets();
         this.results = new DnsTestResultStore(
                 services.recoveryStorage().folder().resolve("dns-rehearsal.properties"),
-                domain + " " + acme.provider());
+                domain + " " + acme.provider().storedSettings());
         this.clusterEvidence = new ClusterDnsEvidence(spec, ports);
     }
 

@@ -40,7 +40,7 @@ class CloudflareApiIT {
     @BeforeEach
     void start() throws Exception {
         cloudflare = new RecordedApiServer();
-        DnsProviderEndpoints endpoints = new DnsProviderEndpoints(null, cloudflare.uri(), cloudflare.uri());
+        DnsProviderEndpoints endpoints = new DnsProviderEndpoints(null, cloudflare.uri());
         api = new DnsProviderApis(endpoints, new RateLimitRetry(sleeps::add))
                 .open(new DnsProvider.Cloudflare(), Secret.of("Sn3lZJTBX6kkg7OdcBUAxOO963GEIyGQqnFTOFYY"));
     }
@@ -185,7 +185,7 @@ class CloudflareApiIT {
                 try (DnsApi client = new CloudflareApi(new RestClient(
                         uri,
                         Secret.of("token"),
-                        HttpDnsProvider.CLOUDFLARE,
+                        HttpDnsProvider.of(new DnsProvider.Cloudflare()),
                         new RateLimitRetry(sleeps::add),
                         Duration.ofMillis(500)))) {
                     assertEquals(
@@ -202,8 +202,8 @@ class CloudflareApiIT {
         try (ServerSocket portal = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"))) {
             Thread.ofVirtual().start(() -> serveCaptivePortal(portal));
             URI secure = URI.create("https://127.0.0.1:" + portal.getLocalPort());
-            DnsProviderApis apis = new DnsProviderApis(
-                    new DnsProviderEndpoints(secure, secure, secure), new RateLimitRetry(sleeps::add));
+            DnsProviderApis apis =
+                    new DnsProviderApis(new DnsProviderEndpoints(secure, secure), new RateLimitRetry(sleeps::add));
             for (DnsProvider provider : List.of(
                     new DnsProvider.Cloudflare(), new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"))) {
                 try (DnsApi client = apis.open(provider, Secret.of("token"))) {
@@ -235,8 +235,7 @@ class CloudflareApiIT {
         try {
             cloudflare = new RecordedApiServer().on(ZONES + 1, status, body);
             DnsApi client = new DnsProviderApis(
-                            new DnsProviderEndpoints(null, cloudflare.uri(), cloudflare.uri()),
-                            new RateLimitRetry(sleeps::add))
+                            new DnsProviderEndpoints(null, cloudflare.uri()), new RateLimitRetry(sleeps::add))
                     .open(new DnsProvider.Cloudflare(), Secret.of("token"));
             Problem problem = assertProblem(() -> client.findZone("home.example.com"));
             assertEquals(code, problem.code(), problem::toString);

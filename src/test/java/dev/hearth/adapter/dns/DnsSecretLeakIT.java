@@ -77,8 +77,7 @@ class DnsSecretLeakIT {
                 401,
                 "{\"id\":\"Unauthorized\",\"message\":\"Unable to authenticate you\"}");
         DnsProviderApis apis = new DnsProviderApis(
-                new DnsProviderEndpoints(providerServer.uri(), providerServer.uri(), providerServer.uri()),
-                new RateLimitRetry(time -> {}));
+                new DnsProviderEndpoints(providerServer.uri(), providerServer.uri()), new RateLimitRetry(time -> {}));
         List<DnsProvider> providers = List.of(
                 new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", null, "us-east-1"),
                 new DnsProvider.Cloudflare(),

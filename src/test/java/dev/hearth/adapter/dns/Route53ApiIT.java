@@ -225,8 +225,7 @@ class Route53ApiIT {
     }
 
     private DnsApi open(String zoneId) throws ProblemException {
-        return new DnsProviderApis(
-                        new DnsProviderEndpoints(aws.uri(), aws.uri(), aws.uri()), new RateLimitRetry(sleeps::add))
+        return new DnsProviderApis(new DnsProviderEndpoints(aws.uri(), aws.uri()), new RateLimitRetry(sleeps::add))
                 .open(
                         new DnsProvider.Route53("AKIAIOSFODNN7EXAMPLE", zoneId, "us-east-1"),
                         Secret.of("wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"));

@@ -11,7 +11,6 @@ import dev.hearth.ui.control.KeychainCheckBox;
 import dev.hearth.ui.control.TextRow;
 import dev.hearth.ui.fx.Icon;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import javafx.scene.layout.Region;
@@ -33,7 +32,7 @@ final class CertificateIssuerCard extends CachingVBox {
                                 model.field("certificates.provider"),
                                 "certificates.provider",
                                 texts,
-                                Arrays.stream(DnsProviderOption.values())
+                                DnsProviderOption.ALL.stream()
                                         .map(DnsProviderOption::id)
                                         .toArray(String[]::new))
                         .withLabelAbove());

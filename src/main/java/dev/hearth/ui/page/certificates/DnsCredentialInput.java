@@ -4,7 +4,7 @@ package dev.hearth.ui.page.certificates;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.SecretStore;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class DnsCredentialInput {
     private final SecretStore store;
-    private final Map<DnsProviderOption, Secret> entered = new EnumMap<>(DnsProviderOption.class);
+    private final Map<DnsProviderOption, Secret> entered = new HashMap<>();
 
     DnsCredentialInput(SecretStore store) {
         this.store = store;

@@ -3,33 +3,58 @@ package dev.hearth.ui.page.certificates;
 
 import dev.hearth.domain.cluster.ClusterDraft.Certificates;
 import dev.hearth.domain.platform.DnsProvider;
-import java.util.Arrays;
+import dev.hearth.domain.platform.TokenProviders;
+import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The selectable DNS-01 providers (and the private CA), each with the URL at which a credential is created and its
  * minimum permissions.
  */
-enum DnsProviderOption {
-    PRIVATE_CA("private-ca", ""),
-    ROUTE53(DnsProvider.Route53.ID, DnsProvider.Route53.CREDENTIALS_URL),
-    CLOUDFLARE(DnsProvider.Cloudflare.ID, DnsProvider.Cloudflare.CREDENTIALS_URL),
-    DIGITAL_OCEAN(DnsProvider.DigitalOcean.ID, DnsProvider.DigitalOcean.CREDENTIALS_URL + "/new"),
-    RFC2136(DnsProvider.Rfc2136.ID, "https://bind9.readthedocs.io/en/latest/chapter6.html#dynamic-update");
-
+final class DnsProviderOption {
     private static final Pattern ZONE_ID = Pattern.compile("Z[A-Z0-9]{1,31}");
     private static final Pattern KEY_NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
+
+    static final DnsProviderOption PRIVATE_CA = new DnsProviderOption("private-ca", "", certificates -> "");
+    static final DnsProviderOption ROUTE53 = new DnsProviderOption(
+            DnsProvider.Route53.ID,
+            DnsProvider.Route53.CREDENTIALS_URL,
+            certificates -> route53Policy(certificates.route53().zone().strip()));
+    static final DnsProviderOption RFC2136 = new DnsProviderOption(
+            DnsProvider.Rfc2136.ID,
+            "https://bind9.readthedocs.io/en/latest/chapter6.html#dynamic-update",
+            certificates -> "update-policy {\n    grant " + keyName(certificates) + " zonesub TXT;\n};");
+
+    /** All options in display order. There are no other instances, so options can be compared by identity. */
+    static final List<DnsProviderOption> ALL = Stream.of(
+                    Stream.of(PRIVATE_CA, ROUTE53),
+                    TokenProviders.ALL.stream().map(DnsProviderOption::forTokenProvider),
+                    Stream.of(RFC2136))
+            .flatMap(Function.identity())
+            .toList();
+
     private final String id;
     private final String credentialUrl;
+    private final Function<Certificates, String> permissions;
 
-    DnsProviderOption(String id, String credentialUrl) {
+    private DnsProviderOption(String id, String credentialUrl, Function<Certificates, String> permissions) {
         this.id = id;
         this.credentialUrl = credentialUrl;
+        this.permissions = permissions;
+    }
+
+    private static DnsProviderOption forTokenProvider(DnsProvider.TokenProvider provider) {
+        return new DnsProviderOption(
+                provider.id(),
+                provider.newTokenUrl(),
+                certificates -> provider.minimumPermissions(orDefault(certificates.domain(), "your zone")));
     }
 
     /** Returns the provider named in the draft, or the private CA if the name is not recognized. */
     static DnsProviderOption of(Certificates certificates) {
-        return Arrays.stream(values())
+        return ALL.stream()
                 .filter(option -> option.id.equals(certificates.provider().strip()))
                 .findFirst()
                 .orElse(PRIVATE_CA);
@@ -46,15 +71,7 @@ enum DnsProviderOption {
 
     /** Returns the least-privilege permissions to paste at the provider, or an empty string if there are none. */
     String minimumPermissions(Certificates certificates) {
-        return switch (this) {
-            case PRIVATE_CA -> "";
-            case ROUTE53 -> route53Policy(certificates.route53().zone().strip());
-            case CLOUDFLARE ->
-                "Zone / Zone / Read\nZone / DNS / Edit\nZone Resources: Include / Specific zone / "
-                        + orDefault(certificates.domain(), "your zone");
-            case DIGITAL_OCEAN -> "domain:create\ndomain:read\ndomain:update\ndomain:delete";
-            case RFC2136 -> "update-policy {\n    grant " + keyName(certificates) + " zonesub TXT;\n};";
-        };
+        return permissions.apply(certificates);
     }
 
     /**

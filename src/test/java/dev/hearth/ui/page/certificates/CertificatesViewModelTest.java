@@ -30,11 +30,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class CertificatesViewModelTest {
     private static final NameServer FIRST = new NameServer("ns1.example.com", Ipv4.of("192.0.2.1"));
@@ -256,8 +257,12 @@ class CertificatesViewModelTest {
                 "192.168.1.200", page.services().row(0).address().textProperty().get());
     }
 
+    static Stream<DnsProviderOption> acmeProviders() {
+        return DnsProviderOption.ALL.stream().filter(option -> option != DnsProviderOption.PRIVATE_CA);
+    }
+
     @ParameterizedTest
-    @EnumSource(value = DnsProviderOption.class, names = "PRIVATE_CA", mode = EnumSource.Mode.EXCLUDE)
+    @MethodSource("acmeProviders")
     void everyProviderHasCredentialUrlAndPermissions(DnsProviderOption provider) {
         type("certificates.provider", provider.id());
         assertTrue(provider.credentialUrl().startsWith("https://"));
