@@ -13,7 +13,6 @@ import dev.hearth.domain.network.NetworkScanResult;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.Fx;
-import dev.hearth.ui.testing.FxWatchdog;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.WizardTour;
@@ -82,7 +81,7 @@ class WindowLabTest {
                 root.resolve("config"), root.resolve("data"), root.resolve("cache"), root.resolve("state"));
         try (AppFixture opened = AppFixture.withRealTime(
                         new RealWorkbench(folders, Map.of(), root), Texts.forLocale(Locale.ENGLISH));
-                WizardTour startedTour = new WizardTour(opened, FxWatchdog.forTour())) {
+                WizardTour startedTour = new WizardTour(opened)) {
             desk = opened;
             keys = opened.keyboard;
             tour = startedTour;

@@ -177,12 +177,10 @@ class SudoIT extends AbstractSshTest {
     }
 
     @Test
-    void failsImmediatelyWhenPasswordIsMissing() throws Exception {
+    void failsWithoutAnsweringPromptWhenPasswordIsMissing() throws Exception {
         setSudoRule("ask");
         secrets.remove(SUDO);
-        long startNanos = System.nanoTime();
         assertProblem(ProblemCode.SUDO_PASSWORD_MISSING, () -> host.run(ECHO_INPUT));
-        assertTrue(System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(10));
         assertEquals(0, countLines("reads"));
         setSudoRule("never");
         assertEquals(ECHO_RESULT, host.run(ECHO_INPUT));

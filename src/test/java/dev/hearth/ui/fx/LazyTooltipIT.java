@@ -7,24 +7,24 @@ import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import javafx.geometry.Point2D;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
-import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
 
 @ExtendWith(HeadlessToolkit.class)
 class LazyTooltipIT {
     private final AtomicReference<String> tooltipText = new AtomicReference<>("before");
     private final Label target = new Label("told");
     private final Label other = new Label("other");
+    private final FxRobot robot = new FxRobot();
     private Stage stage;
 
     @BeforeEach
@@ -34,9 +34,9 @@ class LazyTooltipIT {
             Stage newStage = new Stage();
             newStage.setScene(new Scene(new VBox(40, other, target), 300, 200));
             newStage.show();
-            new Robot().mouseMove(other.localToScreen(2, 2));
             return newStage;
         });
+        hover(other);
     }
 
     @AfterEach
@@ -52,19 +52,16 @@ class LazyTooltipIT {
     }
 
     private void hover(Label label) {
-        Fx.run(() -> {
-            Point2D position = label.localToScreen(4, 4);
-            new Robot().mouseMove(position);
-        });
+        robot.moveTo(Fx.get(() -> label.localToScreen(4, 4)));
     }
 
     @Test
     void showsCurrentTextOnHover() {
         tooltipText.set("now");
         hover(target);
-        Fx.await("the hint", () -> visibleTooltips().equals(List.of("now")));
+        Fx.await("the tooltip is shown", () -> visibleTooltips().equals(List.of("now")));
         hover(other);
-        Fx.await("nothing", () -> visibleTooltips().isEmpty());
+        Fx.await("the tooltip is hidden", () -> visibleTooltips().isEmpty());
     }
 
     @Test
@@ -73,9 +70,9 @@ class LazyTooltipIT {
         hover(target);
         assertEquals(List.of(), visibleTooltips());
         tooltipText.set("wrong");
-        Fx.run(() -> new Robot().mouseMove(target.localToScreen(6, 6)));
-        Fx.run(() -> new Robot().mouseMove(target.localToScreen(7, 6)));
-        Fx.await("the hint", () -> visibleTooltips().equals(List.of("wrong")));
+        robot.moveTo(Fx.get(() -> target.localToScreen(6, 6)));
+        robot.moveTo(Fx.get(() -> target.localToScreen(7, 6)));
+        Fx.await("the tooltip is shown", () -> visibleTooltips().equals(List.of("wrong")));
     }
 
     @Test
@@ -83,6 +80,6 @@ class LazyTooltipIT {
         Fx.run(() -> LazyTooltip.install(target, "last"));
         assertEquals("last", Fx.get(() -> LazyTooltip.textOf(target)).orElseThrow());
         hover(target);
-        Fx.await("the hint", () -> visibleTooltips().equals(List.of("last")));
+        Fx.await("the tooltip is shown", () -> visibleTooltips().equals(List.of("last")));
     }
 }

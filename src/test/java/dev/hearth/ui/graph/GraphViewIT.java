@@ -15,28 +15,26 @@ import dev.hearth.ui.testing.DeterministicClock;
 import dev.hearth.ui.testing.DeterministicWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import javafx.css.PseudoClass;
-import javafx.event.Event;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import javafx.scene.AccessibleAction;
 import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.testfx.api.FxRobot;
 
 @ExtendWith(HeadlessToolkit.class)
 class GraphViewIT {
@@ -87,27 +85,7 @@ class GraphViewIT {
         GraphView graph = show();
         int group = model.groupOf(ordinal("node1/config")).index();
         double collapsedHeight = height(graph, group);
-        Fx.run(() -> Event.fireEvent(
-                graph.lookup("#graph-fold-" + group),
-                new MouseEvent(
-                        MouseEvent.MOUSE_CLICKED,
-                        1,
-                        1,
-                        1,
-                        1,
-                        MouseButton.PRIMARY,
-                        1,
-                        false,
-                        false,
-                        false,
-                        false,
-                        false,
-                        false,
-                        false,
-                        false,
-                        false,
-                        true,
-                        null)));
+        new FxRobot().clickOn(Fx.get(() -> graph.lookup("#graph-fold-" + group)));
         assertTrue(height(graph, group) > collapsedHeight + 60);
         assertEquals(List.of(), selections, "to look into a group is not to choose one of its steps");
         Fx.run(() -> graph.lookup("#graph-fold-" + group).executeAccessibleAction(AccessibleAction.FIRE));
@@ -292,7 +270,6 @@ class GraphViewIT {
     }
 
     private static void press(GraphView graph, KeyCode code) {
-        Fx.run(() ->
-                Event.fireEvent(graph, new KeyEvent(KeyEvent.KEY_PRESSED, "", "", code, false, false, false, false)));
+        KeyboardDriver.pressChordOn(graph, code);
     }
 }

@@ -147,6 +147,7 @@ class HostKeyDialogIT {
             page.applyCss();
             page.layout();
             Node trust = page.lookup("#host-key-trust");
+            // The robot cannot set the click count of an event, so the events are sent directly.
             for (int clicks = 2; clicks > 0; clicks--) {
                 for (EventType<MouseEvent> type :
                         List.of(MouseEvent.MOUSE_ENTERED, MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {

@@ -28,15 +28,16 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseButton;
-import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
 
 /** Tests the map on its page with real mouse and keyboard input. */
 @ExtendWith(HeadlessToolkit.class)
 class SubnetMapIT {
+    private final FxRobot robot = new FxRobot();
     private final FakeWorkbench workbench = new FakeWorkbench();
     private SessionFixture window;
     private Stage stage;
@@ -107,32 +108,29 @@ class SubnetMapIT {
     void endsKeyboardDragOnShiftReleaseOrFocusLoss() {
         open(UiSamples.draft());
         dragMouse("192.168.1.201");
-        KeyboardDriver.pressChord(KeyCode.SHIFT, KeyCode.LEFT, KeyCode.LEFT);
+        robot.press(KeyCode.SHIFT).type(KeyCode.LEFT, 2).release(KeyCode.SHIFT);
         assertEquals(
                 List.of("192.168.1.200", "192.168.1.199"),
                 List.of(network().vip(), network().traefik()));
         dragMouse("192.168.1.199");
+        robot.press(KeyCode.SHIFT).type(KeyCode.RIGHT);
         Fx.run(() -> {
-            Robot robot = new Robot();
-            robot.keyPress(KeyCode.SHIFT);
-            robot.keyPress(KeyCode.RIGHT);
             stage.getScene().lookup("#network-gateway").requestFocus();
             map().requestFocus();
-            robot.keyPress(KeyCode.LEFT);
-            robot.keyRelease(KeyCode.SHIFT);
         });
+        robot.type(KeyCode.LEFT).release(KeyCode.SHIFT);
         assertEquals(
                 List.of("192.168.1.199", "192.168.1.200"),
                 List.of(network().vip(), network().traefik()),
-                "what is under the cursor is taken anew");
+                "a new drag starts at the cursor");
     }
 
     @Test
     void describesHoveredAddress() {
         open(UiSamples.draft());
-        Fx.run(() -> new Robot().mouseMove(screenPosition("192.168.1.12")));
+        robot.moveTo(screenPosition("192.168.1.12"));
         assertTrue(cursorText().contains("192.168.1.12") && cursorText().contains("node2"), this::cursorText);
-        Fx.run(() -> new Robot().mouseMove(stage.getX() + 5, stage.getY() + 5));
+        robot.moveTo(stage.getX() + 5, stage.getY() + 5);
         assertFalse(cursorText().contains("192.168.1.12"), this::cursorText);
     }
 
@@ -151,20 +149,15 @@ class SubnetMapIT {
         assertEquals("10.20.255.199", network().vip());
         KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.HOME);
         assertTrue(cursorText().startsWith("10.20.0.0"), this::cursorText);
-        Fx.run(() -> {
+        robot.clickOn(Fx.get(() -> {
             Node overviewBar = stage.getScene().lookup("#map-strip");
-            Point2D end =
-                    overviewBar.localToScreen(6, overviewBar.getLayoutBounds().getHeight() - 2);
-            Robot robot = new Robot();
-            robot.mouseMove(end);
-            robot.mousePress(MouseButton.PRIMARY);
-            robot.mouseRelease(MouseButton.PRIMARY);
-        });
-        Fx.run(() -> new Robot().mouseMove(screenPosition("10.20.255.255")));
+            return overviewBar.localToScreen(6, overviewBar.getLayoutBounds().getHeight() - 2);
+        }));
+        robot.moveTo(screenPosition("10.20.255.255"));
         assertTrue(cursorText().startsWith("10.20.255.255"), this::cursorText);
         Fx.run(() -> ((Button) stage.getScene().lookup("#map-whole")).fire());
         assertEquals(65_536, visibleCellCount());
-        Fx.run(() -> new Robot().mouseMove(screenPosition("10.20.255.199")));
+        robot.moveTo(screenPosition("10.20.255.199"));
         assertTrue(cursorText().endsWith("the virtual IP"), this::cursorText);
     }
 
@@ -206,7 +199,7 @@ class SubnetMapIT {
         workbench.networkScanner = (targets, nodes, request) -> UiSamples.occupancy();
         open(UiSamples.draft());
         Fx.run(() -> ((Button) stage.getScene().lookup("#look")).fire());
-        Fx.run(() -> new Robot().mouseMove(screenPosition("192.168.1.40")));
+        robot.moveTo(screenPosition("192.168.1.40"));
         assertTrue(cursorText().startsWith("192.168.1.40: Another device"), this::cursorText);
         Fx.run(() -> {
             ((ToggleButton) stage.getScene().lookup("#map-as-table")).fire();
@@ -247,18 +240,14 @@ class SubnetMapIT {
 
     /** Presses the mouse button on the first address, moves over the others, and releases it. */
     private void dragMouse(String... path) {
-        Fx.run(() -> {
-            Robot robot = new Robot();
-            robot.mouseMove(screenPosition(path[0]));
-            robot.mousePress(MouseButton.PRIMARY);
-            for (String address : path) {
-                robot.mouseMove(screenPosition(address));
-            }
-            robot.mouseRelease(MouseButton.PRIMARY);
-        });
+        robot.drag(screenPosition(path[0]), MouseButton.PRIMARY);
+        for (String address : path) {
+            robot.moveTo(screenPosition(address));
+        }
+        robot.drop();
     }
 
     private Point2D screenPosition(String address) {
-        return map().localToScreen(map().centreOf(Ipv4.of(address)).orElseThrow());
+        return Fx.get(() -> map().localToScreen(map().centreOf(Ipv4.of(address)).orElseThrow()));
     }
 }

@@ -168,9 +168,9 @@ public final class AppFixture implements AutoCloseable {
     public void startPractice() {
         WizardSession before = window.session();
         Fx.run(window::startPractice);
-        Fx.await("there is a homelab", () -> window.session() != before);
+        Fx.await("the Practice session has started", () -> window.session() != before);
         Fx.await(
-                "the first page is there",
+                "the first page is shown",
                 () -> ((Pane) scene().lookup(".h-page")).getChildren().stream().anyMatch(Node::isVisible));
     }
 
@@ -183,8 +183,8 @@ public final class AppFixture implements AutoCloseable {
     }
 
     public Node find(String id) {
-        return Fx.get(
-                () -> Optional.ofNullable(scene().lookup("#" + id)).orElseThrow(() -> new AssertionError("no " + id)));
+        return Fx.get(() -> Optional.ofNullable(scene().lookup("#" + id))
+                .orElseThrow(() -> new AssertionError("No node with id " + id)));
     }
 
     /**
@@ -194,14 +194,20 @@ public final class AppFixture implements AutoCloseable {
      *     arrived
      */
     public void screenshot(String name, String... busyTextKeys) {
-        Fx.await("signs of waiting in " + name, () -> visibleBusyTextKeys().equals(Set.of(busyTextKeys)));
+        Fx.await(
+                name + " shows the expected busy indicators",
+                () -> visibleBusyTextKeys().equals(Set.of(busyTextKeys)));
         Screenshots.takeInBothThemes(stage, name, window.session().view()::show);
     }
 
     /** Takes a screenshot in the light theme, once no busy indicator is visible. */
     public void screenshotLight(String name) {
-        Fx.await("nobody waits in " + name, () -> visibleBusyTextKeys().isEmpty());
-        Screenshots.write(scene(), name, Theme.LIGHT);
+        if (Screenshots.isRendered(name)) {
+            Fx.await(
+                    name + " shows no busy indicator",
+                    () -> visibleBusyTextKeys().isEmpty());
+            Screenshots.write(scene(), name, Theme.LIGHT);
+        }
     }
 
     private Set<String> visibleBusyTextKeys() {
@@ -280,7 +286,7 @@ public final class AppFixture implements AutoCloseable {
             stage.setWidth(width);
             stage.setHeight(height);
         });
-        Fx.await("the window has its size", () -> scene().getWidth() == width && scene().getHeight() == height);
+        Fx.await("the window is resized", () -> scene().getWidth() == width && scene().getHeight() == height);
         Screenshots.settle(stage);
     }
 

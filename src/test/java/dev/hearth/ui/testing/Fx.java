@@ -29,9 +29,9 @@ public final class Fx {
         try {
             return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new AssertionError("on the window's thread: " + e.getCause(), e.getCause());
+            throw new AssertionError("On the FX thread: " + e.getCause(), e.getCause());
         } catch (InterruptedException | TimeoutException e) {
-            throw new AssertionError("the window's thread did not answer", e);
+            throw new AssertionError("The FX thread did not respond", e);
         }
     }
 
@@ -57,7 +57,7 @@ public final class Fx {
         try {
             WaitForAsyncUtils.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS, () -> get(condition::getAsBoolean));
         } catch (TimeoutException e) {
-            throw new AssertionError("waited in vain for: " + description, e);
+            throw new AssertionError("Timed out waiting until " + description, e);
         }
     }
 }

@@ -63,37 +63,29 @@ public final class HeadlessToolkit implements BeforeAllCallback, AfterEachCallba
 
     @Override
     public void beforeAll(ExtensionContext context) throws TimeoutException {
-        start();
+        WaitForAsyncUtils.autoCheckException = true;
+        TOOLKIT_LOGGER.setUseParentHandlers(false);
+        TOOLKIT_LOGGER.removeHandler(WARNINGS);
+        TOOLKIT_LOGGER.addHandler(WARNINGS);
+        FxToolkit.registerPrimaryStage();
         if (!paintingDisabled) {
             paintingDisabled = true;
             Fx.run(PaintSuppressor::install);
         }
     }
 
-    /** Starts the toolkit, for callers outside JUnit. */
-    public static void start() throws TimeoutException {
-        WaitForAsyncUtils.autoCheckException = true;
-        TOOLKIT_LOGGER.setUseParentHandlers(false);
-        TOOLKIT_LOGGER.addHandler(WARNINGS);
-        FxToolkit.registerPrimaryStage();
-    }
-
+    /** Closes all windows and fails if anything went wrong on the FX thread. */
     @Override
     public void afterEach(ExtensionContext context) throws TimeoutException {
-        closeWindowsAndVerify();
-    }
-
-    /** Closes all windows and fails if anything went wrong on the FX thread. */
-    public static void closeWindowsAndVerify() throws TimeoutException {
         WaitForAsyncUtils.waitFor(10, TimeUnit.SECONDS, () -> {
             FxToolkit.cleanupStages();
             return true;
         });
-        assertEquals(List.of(), WARNINGS.drain(), "what the toolkit complained of");
+        assertEquals(List.of(), WARNINGS.drain(), "JavaFX warnings");
         try {
             WaitForAsyncUtils.checkException();
         } catch (Throwable e) {
-            throw new AssertionError("on the window's thread: " + e, e);
+            throw new AssertionError("On the FX thread: " + e, e);
         }
     }
 }

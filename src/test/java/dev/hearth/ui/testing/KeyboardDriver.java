@@ -3,19 +3,22 @@ package dev.hearth.ui.testing;
 
 import java.util.ArrayList;
 import java.util.List;
-import javafx.event.Event;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
-import javafx.scene.robot.Robot;
 import javafx.stage.Stage;
+import org.testfx.api.FxRobot;
+import org.testfx.api.FxRobotContext;
 
-/** Operates the UI with the keyboard only. */
+/**
+ * Operates the UI with the keyboard only. It uses the low-level robots of TestFX, because {@link FxRobot#push} and
+ * {@link FxRobot#write} sleep for at least 50 ms after every key event, and a tour presses more than a thousand keys.
+ */
 public final class KeyboardDriver {
     private static final int MAX_TAB_STOPS = 80;
+    private static final FxRobotContext ROBOTS = new FxRobot().robotContext();
 
     private final Stage stage;
 
@@ -33,26 +36,23 @@ public final class KeyboardDriver {
     /** Presses all keys and releases them in reverse order, in the focused window. */
     public static void pressChord(KeyCode... codes) {
         Fx.run(() -> {
-            Robot robot = new Robot();
-            for (KeyCode code : codes) {
-                robot.keyPress(code);
-            }
-            for (int i = codes.length - 1; i >= 0; i--) {
-                robot.keyRelease(codes[i]);
-            }
+            ROBOTS.getKeyboardRobot().pressNoWait(codes);
+            ROBOTS.getKeyboardRobot().releaseNoWait(List.of(codes).reversed().toArray(KeyCode[]::new));
         });
     }
 
-    /**
-     * Types one character at a time by firing events. The JavaFX robot only presses keys, and there is no layout that
-     * says which keys produce an at sign.
-     */
+    /** Focuses the node, then presses the keys. */
+    public static void pressChordOn(Node node, KeyCode... codes) {
+        Fx.run(node::requestFocus);
+        pressChord(codes);
+    }
+
+    /** Types the text into the focus owner. */
     public KeyboardDriver type(String text) {
         text.chars()
                 .mapToObj(Character::toString)
-                .forEach(letter -> Fx.run(() -> Event.fireEvent(
-                        stage.getScene().getFocusOwner(),
-                        new KeyEvent(KeyEvent.KEY_TYPED, letter, "", KeyCode.UNDEFINED, false, false, false, false))));
+                .forEach(letter ->
+                        Fx.run(() -> ROBOTS.getBaseRobot().typeKeyboard(stage.getScene(), KeyCode.UNDEFINED, letter)));
         Fx.run(() -> Fx.processCss(stage.getScene()));
         return this;
     }
@@ -78,7 +78,7 @@ public final class KeyboardDriver {
         List<String> visited = new ArrayList<>();
         while (!focusedId().equals(id)) {
             if (visited.size() > MAX_TAB_STOPS) {
-                throw new AssertionError("Tab does not come to " + id + " but to " + visited);
+                throw new AssertionError("Tab does not reach " + id + "; tab stops: " + visited);
             }
             press(KeyCode.TAB);
             visited.add(focusedId());
@@ -115,7 +115,7 @@ public final class KeyboardDriver {
             return visible ? "" : focusedId() + " at " + bounds;
         });
         if (!hidden.isEmpty()) {
-            throw new AssertionError("has the focus and cannot be seen: " + hidden);
+            throw new AssertionError("The focused control is not visible: " + hidden);
         }
     }
 }

@@ -4,15 +4,16 @@ package dev.hearth.ui.testing;
 import java.util.Optional;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
+import javafx.geometry.VerticalDirection;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
-import javafx.scene.input.MouseButton;
-import javafx.scene.robot.Robot;
+import org.testfx.api.FxRobot;
 
-/** Operates the UI with the mouse, and scrolls when a control is out of view. */
+/** Clicks controls with the TestFX robot, and scrolls first when a control is out of view, which TestFX does not do. */
 public final class MouseDriver {
     private static final int MAX_SCROLLS = 100;
 
+    private final FxRobot robot = new FxRobot();
     private final AppFixture app;
 
     public MouseDriver(AppFixture app) {
@@ -20,9 +21,9 @@ public final class MouseDriver {
     }
 
     /** Clicks the centre of the node with this id. The click misses if another node covers it. */
-    public MouseDriver click(String id) {
+    public void click(String id) {
         Fx.await(
-                "there is " + id,
+                "#" + id + " is enabled",
                 () -> Optional.ofNullable(app.scene().lookup("#" + id))
                         .filter(node -> !node.isDisabled())
                         .isPresent());
@@ -30,23 +31,11 @@ public final class MouseDriver {
         Node node = app.find(id);
         for (int scrolls = 0; !Fx.get(() -> isInView(node)); scrolls++) {
             if (scrolls > MAX_SCROLLS) {
-                throw new AssertionError("no wheel brings " + id + " into sight");
+                throw new AssertionError("Scrolling does not bring #" + id + " into view");
             }
             scrollTowards(node);
         }
-        Fx.run(() -> {
-            Robot robot = new Robot();
-            robot.mouseMove(centre(node));
-            robot.mouseClick(MouseButton.PRIMARY);
-        });
-        Fx.run(() -> {});
-        return this;
-    }
-
-    /** Types into the field that was clicked. */
-    public MouseDriver type(String text) {
-        app.keyboard.type(text);
-        return this;
+        robot.clickOn(Fx.get(() -> centre(node)));
     }
 
     private static Point2D centre(Node node) {
@@ -72,16 +61,9 @@ public final class MouseDriver {
 
     /** Scrolls the enclosing pane one notch towards the node. */
     private void scrollTowards(Node node) {
-        Fx.run(() -> {
-            ScrollPane pane = enclosingScrollPane(node).orElseThrow();
-            Robot robot = new Robot();
-            robot.mouseMove(centre(pane));
-            robot.mouseWheel(
-                    node.localToScene(node.getLayoutBounds()).getCenterY()
-                                    > pane.localToScene(pane.getLayoutBounds()).getCenterY()
-                            ? 1
-                            : -1);
-        });
+        Point2D paneCentre = Fx.get(() -> centre(enclosingScrollPane(node).orElseThrow()));
+        boolean below = Fx.get(() -> centre(node)).getY() > paneCentre.getY();
+        robot.moveTo(paneCentre).scroll(below ? VerticalDirection.DOWN : VerticalDirection.UP);
         Screenshots.settle(app.stage());
     }
 }

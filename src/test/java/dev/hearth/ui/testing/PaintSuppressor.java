@@ -47,7 +47,7 @@ final class PaintSuppressor {
             field.set(peer, job.newInstance(peer, collector.invoke(null), (Runnable)
                     () -> finishPainting(painting, peer)));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("another JavaFX", e);
+            throw new IllegalStateException("The internals of this JavaFX version are not supported", e);
         }
     }
 
@@ -55,7 +55,7 @@ final class PaintSuppressor {
         try {
             painting.invoke(peer, false);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("another JavaFX", e);
+            throw new IllegalStateException("The internals of this JavaFX version are not supported", e);
         }
     }
 }

@@ -24,11 +24,11 @@ import javafx.scene.control.TextArea;
 import javafx.scene.control.TreeView;
 import javafx.scene.image.PixelFormat;
 import javafx.scene.image.WritableImage;
-import javafx.scene.robot.Robot;
 import javafx.scene.transform.Transform;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javax.imageio.ImageIO;
+import org.testfx.api.FxRobot;
 
 /**
  * Renders scenes to {@code target/screenshots/NAME-light.png} and {@code NAME-dark.png}. Rendering is slow, so by
@@ -151,11 +151,9 @@ public final class Screenshots {
             scene.getRoot().lookupAll(".text-area").forEach(area -> remeasureRows((TextArea) area));
         });
         settle(scene.getWindow());
-        Fx.run(() -> {
-            invalidateLayout(scene.getRoot());
-            // The pointer may rest on a control, or on one that was there before the layout settled.
-            new Robot().mouseMove(0, 0);
-        });
+        Fx.run(() -> invalidateLayout(scene.getRoot()));
+        // The pointer may rest on a control, or on one that was there before the layout settled.
+        new FxRobot().moveTo(0, 0);
         if (Fx.get(() -> scene.getRoot().lookupAll(".button").stream().anyMatch(Node::isHover))) {
             // The pointer enters every new window at its corner, where all buttons are before layout. The next frame
             // updates the hover state.
@@ -215,7 +213,7 @@ public final class Screenshots {
             scene.addPostLayoutPulseListener(pulseListener);
             Platform.requestNextPulse();
         });
-        Fx.await("the next frame", () -> drawn.getCount() == 0);
+        Fx.await("the next frame is drawn", () -> drawn.getCount() == 0);
         Fx.run(() -> scene.removePostLayoutPulseListener(pulseListener));
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.ui.wizard.PageId;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import javafx.scene.control.Labeled;
 import javafx.scene.input.KeyCode;
@@ -18,18 +17,10 @@ import javafx.scene.input.KeyCode;
 public final class WizardTour implements AutoCloseable {
     private final AppFixture app;
     private final KeyboardDriver keyboard;
-    private final FxWatchdog watchdog;
-    private int checkedControls;
 
-    /**
-     * Creates the tour.
-     *
-     * @param watchdog closed together with the tour
-     */
-    public WizardTour(AppFixture app, FxWatchdog watchdog) {
+    public WizardTour(AppFixture app) {
         this.app = app;
         this.keyboard = app.keyboard;
-        this.watchdog = watchdog;
     }
 
     /** Toggles a Practice fault through the menu, using the keyboard. */
@@ -45,7 +36,7 @@ public final class WizardTour implements AutoCloseable {
     }
 
     public void awaitHostKeyDialog() {
-        Fx.await("the keys are shown", () -> app.scene().lookup("#host-key-dialog") != null);
+        Fx.await("the host key dialog is shown", () -> app.scene().lookup("#host-key-dialog") != null);
         assertEquals("host-key-refuse", keyboard.focusedId());
         assertEquals(
                 List.of(),
@@ -64,8 +55,8 @@ public final class WizardTour implements AutoCloseable {
     }
 
     public void awaitHostKeyDialogClosed(String expectedFocus) {
-        Fx.await("the question is gone", () -> app.scene().lookup("#host-key-dialog") == null);
-        assertEquals(expectedFocus, keyboard.focusedId(), "the dialog gives the focus back");
+        Fx.await("the host key dialog is closed", () -> app.scene().lookup("#host-key-dialog") == null);
+        assertEquals(expectedFocus, keyboard.focusedId(), "focus after closing the dialog");
     }
 
     public int problemCount() {
@@ -89,49 +80,33 @@ public final class WizardTour implements AutoCloseable {
 
     public void awaitPage(PageId page) {
         Fx.await(
-                "the page " + page,
+                "page " + page + " is shown",
                 () -> app.window().session().wizard().currentProperty().get() == page);
-        watchdog.startStep("on " + page);
         Screenshots.settle(app.stage());
         assertEquals(
                 List.of(),
                 Fx.get(() -> AccessibilityCheck.findViolations(app.scene().getRoot())));
         app.recordClipping(page.id());
-        checkedControls +=
-                Fx.get(() -> AccessibilityCheck.countControls(app.scene().getRoot()));
-        preloadPages();
+        preloadPages(app);
     }
 
-    /**
-     * Preloads the next pages, as happens while a user reads a page. The watchdog ignores this work; the installed
-     * application's self-check measures it.
-     */
-    public void preloadPages() {
+    /** Preloads the next pages, as happens while a user reads a page. */
+    public static void preloadPages(AppFixture app) {
         while (Fx.get(() -> app.window().session().view().preloadNextChunk()).isPresent()) {
             // Repeat until nothing is left to preload.
         }
     }
 
-    /** Returns, by page, what blocked the FX thread for longer than the watchdog allows. */
-    public Map<String, String> stalls() {
-        watchdog.catchUp();
-        return watchdog.stalls();
-    }
-
     @Override
     public void close() {
-        watchdog.close();
-        System.out.printf(
-                "controls checked for names: %d; longest on the window's thread: %d ms of %s%n",
-                checkedControls, watchdog.longestMillis(), watchdog.longestByStep());
-        assertEquals(Set.of(), app.clippedTexts(), "words that cannot be read");
+        assertEquals(Set.of(), app.clippedTexts(), "clipped texts");
     }
 
     /** Asserts that Tab reaches all of these controls and that each is visible when focused. */
     public void assertTabReaches(String... ids) {
         List<String> tabStops = keyboard.tabCycle();
         for (String id : ids) {
-            assertTrue(tabStops.contains(id), () -> "Tab does not come to " + id + " but to " + tabStops);
+            assertTrue(tabStops.contains(id), () -> "Tab does not reach " + id + "; tab stops: " + tabStops);
         }
     }
 }

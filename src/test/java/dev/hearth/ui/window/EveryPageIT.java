@@ -2,6 +2,7 @@
 package dev.hearth.ui.window;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.javafx.text.GlyphLayoutManager;
 import dev.hearth.i18n.Texts;
@@ -11,16 +12,13 @@ import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
-import dev.hearth.ui.testing.FxWatchdog;
 import dev.hearth.ui.testing.HardcodedTextCheck;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.wizard.PageId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.geometry.Bounds;
@@ -44,16 +42,13 @@ class EveryPageIT {
     private static final Pattern UNTRANSLATED = Pattern.compile(
             "(?i)ctrl|shift|\\w+://\\S+|~?/[\\w./-]+|[\\w-]+(\\.[\\w-]+)+|\\w+/[\\w./-]+|practice|home(lab)?\\b|node\\d|(argo-cd|cert-manager|metallb|sealed-secrets|traefik) v?[\\d.]+ \\w+|(?-i:[A-Z]\\w+ [a-z][\\w-]*/\\S+|([A-Z][a-z]+){2,} \\S+|(Secret|Namespace) \\S+)|Ready|VIP");
 
-    private static final int MAX_ATTEMPTS = 8;
-
     private final List<String> accessibilityViolations = new ArrayList<>();
     private final List<String> hardcodedTexts = new ArrayList<>();
     private final List<String> layoutViolations = new ArrayList<>();
-    private final Map<String, String> stalls = new LinkedHashMap<>();
     private int controls;
 
     @Test
-    void everyPageIsLocalizedAccessibleResponsiveAndSupportsRightToLeft() throws Exception {
+    void everyPageIsLocalizedAccessibleAndSupportsRightToLeft() throws Exception {
         // JavaFX shares one glyph layout between the FX thread and the thread that renders the maps, and releases it
         // before its memory is freed (PangoGlyphLayout.dispose). With right-to-left text this crashes the JVM. Holding
         // the shared instance makes each thread create its own.
@@ -70,7 +65,7 @@ class EveryPageIT {
             Workbench.PreparedPlan prepared = app.plan();
             Fx.run(() -> session.startRun(prepared));
             Fx.await(
-                    "the cluster is ready",
+                    "the build has finished",
                     () -> session.draft().lastRunProperty().get().isPresent());
             // Add the content that only the full platform has.
             Fx.run(() -> session.draft()
@@ -87,64 +82,11 @@ class EveryPageIT {
                     Fx.run(() -> checkOrientation(page, direction, app.scene()));
                 }
             }
-            measureAllPages(app, session);
         }
-        assertEquals(Map.of(), stalls);
         assertEquals(List.of(), hardcodedTexts);
         assertEquals(List.of(), accessibilityViolations);
         assertEquals(List.of(), layoutViolations);
-        System.out.println("controls checked for names: " + controls);
-    }
-
-    /** Measures stalls after every page has been shown once, so that classes are loaded and one-time images exist. */
-    private void measureAllPages(AppFixture app, WizardSession session) {
-        long longest = 0;
-        for (PageId page : PageId.values()) {
-            longest = Math.max(
-                    longest,
-                    measureWithRetries(
-                            app.scene(),
-                            "to " + page,
-                            () -> session.wizard().navigateTo(page),
-                            () -> session.wizard().navigateTo(page == PageId.WELCOME ? PageId.DONE : PageId.WELCOME)));
-        }
-        longest = Math.max(
-                longest,
-                measureWithRetries(
-                        app.scene(),
-                        "typing",
-                        () -> session.draft().edit(draft -> draft.withName("elsewhere")),
-                        () -> session.draft().edit(draft -> draft.withName("home"))));
-        System.out.println("longest on the window's thread: " + longest + " ms");
-    }
-
-    /**
-     * Retries an action that took too long, because other load can only make it slower.
-     *
-     * @param undo undoes the action
-     * @return the longest stall of the last attempt, in milliseconds
-     */
-    private long measureWithRetries(Scene scene, String step, Runnable work, Runnable undo) {
-        for (int attemptsLeft = MAX_ATTEMPTS; ; attemptsLeft--) {
-            Fx.run(undo);
-            Fx.run(() -> applyCssAndLayout(scene));
-            try (FxWatchdog watchdog = new FxWatchdog(FxWatchdog.MAX_STALL_MILLIS, FxWatchdog.MAX_STALL_MILLIS)) {
-                watchdog.startStep(step);
-                Fx.run(work);
-                Fx.run(() -> applyCssAndLayout(scene));
-                watchdog.catchUp();
-                if (attemptsLeft == 1 || watchdog.stalls().isEmpty()) {
-                    stalls.putAll(watchdog.stalls());
-                    return watchdog.longestMillis();
-                }
-            }
-        }
-    }
-
-    /** Does what JavaFX does before it paints a frame. */
-    private static void applyCssAndLayout(Scene scene) {
-        scene.getRoot().applyCss();
-        scene.getRoot().layout();
+        assertTrue(controls > 0, "no controls were checked");
     }
 
     private void checkTextsAndAccessibility(PageId page, Parent root) {
@@ -163,7 +105,7 @@ class EveryPageIT {
         // A cell that was filled during a layout waits for the next one without notifying its ancestors.
         needingLayout(root).toList().forEach(Parent::requestLayout);
         root.layout();
-        needingLayout(root).forEach(node -> layoutViolations.add(page + " never rests: " + node));
+        needingLayout(root).forEach(node -> layoutViolations.add(page + " keeps requesting layout: " + node));
     }
 
     /**

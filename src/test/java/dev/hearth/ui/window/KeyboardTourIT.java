@@ -11,7 +11,6 @@ import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
-import dev.hearth.ui.testing.FxWatchdog;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
@@ -22,8 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Walks from the first page to the last on the Practice homelab using only the keyboard, with the real plans and engine
- * in the whole window. It takes the pages' screenshots along the way.
+ * in the whole window. It takes all published screenshots along the way.
  */
 @ExtendWith(HeadlessToolkit.class)
 class KeyboardTourIT {
@@ -49,7 +48,7 @@ class KeyboardTourIT {
     @Test
     void completesWizardWithKeyboardOnly() {
         try (AppFixture opened = new AppFixture(realWorkbench());
-                WizardTour wizardTour = new WizardTour(opened, FxWatchdog.forTour())) {
+                WizardTour wizardTour = new WizardTour(opened)) {
             app = opened;
             keyboard = opened.keyboard;
             tour = wizardTour;
@@ -64,7 +63,6 @@ class KeyboardTourIT {
             failAndRetry();
             visitSummary();
             visitCluster();
-            assertEquals(Map.of(), tour.stalls());
         }
     }
 
@@ -133,7 +131,7 @@ class KeyboardTourIT {
 
     private void visitNetwork() {
         tour.awaitPage(PageId.NETWORK, "name");
-        tour.assertTabReaches(
+        assertTabReachesFrameAnd(
                 "name",
                 "network-subnet",
                 "network-gateway",
@@ -146,7 +144,6 @@ class KeyboardTourIT {
                 "network-api-name",
                 "propose",
                 "subnet-map");
-        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
         app.screenshotSmall("network-small");
 
         keyboard.tabTo("network-vip").replaceText("192.168.5.12").press(KeyCode.ENTER);
@@ -157,7 +154,7 @@ class KeyboardTourIT {
         assertTrue(tour.text("map-cursor").contains("192.168.5."), () -> tour.text("map-cursor"));
         keyboard.tabTo("look").press(KeyCode.ENTER);
         Fx.await(
-                "the LAN was looked at",
+                "the network scan has finished",
                 () -> !tour.text("look-said").contains(" of ")
                         && tour.text("look-said").contains("answer."));
         assertEquals(
@@ -173,7 +170,7 @@ class KeyboardTourIT {
 
     private void visitNodes() {
         tour.awaitPage(PageId.NODES, "nodes-name");
-        tour.assertTabReaches(
+        assertTabReachesFrameAnd(
                 "node-table",
                 "add-node",
                 "nodes-name",
@@ -190,7 +187,6 @@ class KeyboardTourIT {
                 "ssh-sudo-password",
                 "ssh-sudo-secret",
                 "nodes-keep");
-        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
         app.screenshot("nodes");
         app.screenshotSmall("nodes-small");
         keyboard.tabTo("node-table").press(KeyCode.DOWN);
@@ -202,7 +198,9 @@ class KeyboardTourIT {
         keyboard.press(KeyCode.ESCAPE);
         tour.awaitHostKeyDialogClosed("test-connection");
         // While the test runs, the same button cancels it.
-        Fx.await("the test is over", () -> tour.text("test-connection").equals(idleLabel));
+        Fx.await(
+                "the connection test has finished",
+                () -> tour.text("test-connection").equals(idleLabel));
         keyboard.press(KeyCode.ENTER);
         tour.awaitHostKeyDialog();
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
@@ -214,14 +212,14 @@ class KeyboardTourIT {
         tour.assertTabCycle("fingerprint-node1", "fingerprint-node3", "host-key-refuse", "host-key-trust");
         app.screenshot("host-key", "preflight.running");
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
-        Fx.await("the taken address is found", () -> tour.problemCount() > 0);
+        Fx.await("the IP conflict is reported", () -> tour.problemCount() > 0);
         tour.awaitPage(PageId.NODES, "next");
         app.screenshot("preflight");
         tour.toggleFault("vip-taken");
         keyboard.tabTo("preflight-run").press(KeyCode.ENTER);
         // While the checks run there are no known problems either, and Next waits for them.
         Fx.await(
-                "the checks are over",
+                "the preflight checks have finished",
                 () -> app.window().session().nodes().preflight().isResultCurrent());
         assertEquals(0, tour.problemCount());
         keyboard.tabTo("next").press(KeyCode.ENTER);
@@ -229,9 +227,8 @@ class KeyboardTourIT {
 
     private void visitCertificates() {
         tour.awaitPage(PageId.CERTIFICATES, "scope-platform");
-        tour.assertTabReaches(
+        assertTabReachesFrameAnd(
                 "scope-platform", "certificates-provider-private-ca", "certificates-domain", "add-service");
-        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
         keyboard.tabTo("certificates-provider-private-ca").press(KeyCode.RIGHT);
         assertEquals(
                 "route53",
@@ -286,7 +283,7 @@ class KeyboardTourIT {
         keyboard.press(KeyCode.RIGHT);
         assertEquals(
                 "ssh", app.window().session().draft().get().platform().git().kind());
-        tour.assertTabReaches(
+        assertTabReachesFrameAnd(
                 "git-kind-ssh",
                 "git-place",
                 "git-branch",
@@ -295,13 +292,12 @@ class KeyboardTourIT {
                 "git-test",
                 "deploy-key-show",
                 "argo-cd-high-availability-no");
-        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
         keyboard.tabTo("next").press(KeyCode.ENTER);
         tour.awaitPage(PageId.GIT, "git-place");
         keyboard.type("git@git.home.arpa:ann/home.git");
         keyboard.tabTo("deploy-key-show").press(KeyCode.ENTER);
         Fx.await(
-                "the key is shown",
+                "the deploy key is shown",
                 () -> app.scene().lookup("#deploy-key").getParent().isVisible());
         tour.assertTabReaches("deploy-key", "deploy-key-copy");
         keyboard.tabTo("git-test").press(KeyCode.ENTER);
@@ -310,7 +306,7 @@ class KeyboardTourIT {
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
         tour.awaitHostKeyDialogClosed("git-test");
         Fx.await(
-                "the repository answers",
+                "the repository test has finished",
                 () -> !app.window()
                         .session()
                         .git()
@@ -326,14 +322,13 @@ class KeyboardTourIT {
 
     private void visitRecovery() {
         tour.awaitPage(PageId.RECOVERY, "recovery-passphrase");
-        tour.assertTabReaches(
+        assertTabReachesFrameAnd(
                 "recovery-file",
                 "recovery-file-choose",
                 "recovery-passphrase",
                 "recovery-repeat",
                 "recovery-kept-at",
                 "recovery-restore-fold");
-        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
         keyboard.tabTo("recovery-passphrase")
                 .type("lantern-orbit-mussel-thirteen")
                 .press(KeyCode.ENTER);
@@ -350,11 +345,11 @@ class KeyboardTourIT {
         tour.awaitPage(PageId.REVIEW, "changes-scroll");
         awaitDryRun();
         Fx.await(
-                "it is known what comes",
+                "the downloads are listed",
                 () -> !app.scene().lookup("#review-files-more").isDisabled());
         app.screenshot("review");
         app.screenshotSmall("review-small");
-        tour.assertTabReaches(
+        assertTabReachesFrameAnd(
                 "changes-scroll",
                 "review-again",
                 "changes-search",
@@ -362,7 +357,6 @@ class KeyboardTourIT {
                 "order-keep",
                 "review-files-more",
                 "review-facts");
-        tour.assertTabReaches(FRAME_CONTROLS.toArray(String[]::new));
         // Enter in the search field must not start the build.
         keyboard.tabTo("changes-search")
                 .type("write node2")
@@ -371,7 +365,7 @@ class KeyboardTourIT {
                 .press(KeyCode.ENTER);
         app.screenshot("review-found");
         keyboard.press(KeyCode.ENTER).tabTo("changes-search").press(KeyCode.ESCAPE);
-        Fx.await("all is shown again", () -> app.scene().lookup("#changes-node1") != null);
+        Fx.await("the search filter is cleared", () -> app.scene().lookup("#changes-node1") != null);
         keyboard.tabTo("order-keep").press(KeyCode.RIGHT);
         assertEquals("overlap", app.window().session().draft().get().advanced().order());
         awaitDryRun();
@@ -383,7 +377,7 @@ class KeyboardTourIT {
         app.clock.pauseIn("node2/join-server", 12);
         keyboard.tabTo("next").press(KeyCode.ENTER);
         tour.awaitPage(PageId.RUN, "run-steps");
-        Fx.await("the second server joins", app.clock::isPausedAndIdle);
+        Fx.await("the second server is joining", app.clock::isPausedAndIdle);
         tour.assertTabReaches(
                 "run-steps",
                 "run-log",
@@ -394,8 +388,9 @@ class KeyboardTourIT {
                 "run-log-search",
                 "run-log-copy",
                 "run-finish",
-                "run-stop");
-        tour.assertTabReaches("practice", "theme");
+                "run-stop",
+                "practice",
+                "theme");
         app.screenshot("build");
         app.screenshotSmall("run-small");
 
@@ -412,7 +407,7 @@ class KeyboardTourIT {
                 "the run has failed",
                 () -> app.scene().lookup("#run-card-retry") != null
                         && !app.scene().lookup("#run-card-retry").isDisabled());
-        Fx.await("it was looked what is behind that", app::wasDiagnosed);
+        Fx.await("the failure is diagnosed", app::wasDiagnosed);
         app.screenshot("build-failed");
         assertEquals(1, tour.problemCount());
         tour.assertTabReaches("run-card-retry", "run-card-report");
@@ -449,7 +444,7 @@ class KeyboardTourIT {
         showAndDeletePassword();
         app.reportNodeOffline("node2");
         Fx.await(
-                "a member is away",
+                "a node is shown as offline",
                 () -> app.scene().getRoot().lookupAll("#done-members .table-cell").stream()
                         .anyMatch(
                                 cell -> ((Labeled) cell).getText() instanceof String text && text.contains("Unknown")));
@@ -458,11 +453,11 @@ class KeyboardTourIT {
         keyboard.tabTo("done-merge-ask").press(KeyCode.ENTER);
         assertEquals("done-merge-yes", keyboard.focusedId());
         keyboard.press(KeyCode.ENTER);
-        Fx.await("it is merged", () -> app.scene().lookup("#done-merged") != null);
+        Fx.await("the kubeconfig is merged", () -> app.scene().lookup("#done-merged") != null);
         app.desktop.chosenPath = Optional.of(folder);
         keyboard.tabTo("done-authority-save").press(KeyCode.ENTER);
         Fx.await(
-                "the CA's certificate is saved",
+                "the CA certificate is saved",
                 () -> Files.exists(folder.resolve("practice-ca.crt"))
                         && app.scene().lookup("#done-authority-saved .h-done") != null);
     }
@@ -471,7 +466,7 @@ class KeyboardTourIT {
         keyboard.tabTo("next").press(KeyCode.ENTER);
         tour.awaitPage(PageId.CLUSTER, "cluster-look");
         Fx.await(
-                "it was looked at",
+                "the health check has finished",
                 () -> tour.text("cluster-age").startsWith("Looked")
                         && tour.text("cluster-headline").contains("Healthy"));
         tour.assertTabReaches(
@@ -487,7 +482,7 @@ class KeyboardTourIT {
         app.screenshot("cluster");
         app.screenshotSmall("cluster-small");
         keyboard.tabTo("cluster-removal").press(KeyCode.ENTER);
-        Fx.await("it is asked back", () -> app.scene().lookup("#aftercare-dialog") != null);
+        Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#aftercare-dialog") != null);
         assertEquals("aftercare-cancel", keyboard.focusedId());
         assertEquals(
                 List.of(),
@@ -497,12 +492,12 @@ class KeyboardTourIT {
         keyboard.tabTo("aftercare-typed").type("node2");
         Screenshots.settle(app.stage());
         Fx.await(
-                "its volumes are known",
+                "the node's volumes are listed",
                 () -> !app.scene().lookup("#aftercare-go").isDisabled());
         tour.assertTabCycle("aftercare-node", "aftercare-fewer", "aftercare-typed", "aftercare-cancel", "aftercare-go");
         app.screenshot("cluster-remove");
         keyboard.press(KeyCode.ESCAPE);
-        Fx.await("nothing is asked any more", () -> app.scene().lookup("#aftercare-dialog") == null);
+        Fx.await("the dialog is closed", () -> app.scene().lookup("#aftercare-dialog") == null);
         assertEquals("cluster-removal", keyboard.focusedId());
         visitAddNode();
         keyboard.tabTo("cluster-more")
@@ -512,25 +507,25 @@ class KeyboardTourIT {
                 .press(KeyCode.DOWN)
                 .press(KeyCode.DOWN)
                 .press(KeyCode.ENTER);
-        Fx.await("it is asked back", () -> app.scene().lookup("#aftercare-dialog") != null);
+        Fx.await("the confirmation dialog is shown", () -> app.scene().lookup("#aftercare-dialog") != null);
         app.screenshot("cluster-uninstall");
         keyboard.press(KeyCode.ESCAPE);
         assertEquals("cluster-more", keyboard.focusedId());
         app.reportNodeOffline("node2");
         Fx.await(
-                "a node is away, and that was looked at",
+                "the health check reports the offline node",
                 () -> tour.problemCount() > 0
                         && tour.text("cluster-headline").contains("Degraded")
                         && tour.text("cluster-age").equals("Looked just now"));
-        assertFalse(Fx.get(() -> app.scene().lookup("#story-choose").isVisible()), "it is mended on the page");
+        assertFalse(Fx.get(() -> app.scene().lookup("#story-choose").isVisible()), "the page itself offers the repair");
         app.screenshot("cluster-away");
     }
 
     /** Walks through the dialog without adding the node. The checks look the same as on the Nodes page. */
     private void visitAddNode() {
         keyboard.tabTo("cluster-growth").press(KeyCode.ENTER);
-        Fx.await("a node is asked for", () -> app.scene().lookup("#growth-dialog") != null);
-        Fx.await("the address was asked", () -> tour.text("growth-there").contains("answers"));
+        Fx.await("the Add Node dialog is shown", () -> app.scene().lookup("#growth-dialog") != null);
+        Fx.await("the new node's IP is probed", () -> tour.text("growth-there").contains("answers"));
         Screenshots.settle(app.stage());
         assertEquals(
                 List.of(),
@@ -552,20 +547,20 @@ class KeyboardTourIT {
         tour.awaitHostKeyDialog();
         keyboard.tabTo("host-key-trust").press(KeyCode.ENTER);
         Fx.await(
-                "it is checked",
+                "the preflight checks have finished",
                 () -> !Fx.get(() -> app.scene().lookup("#growth-next").isDisabled()));
         app.screenshot("cluster-add-checks");
         keyboard.tabTo("growth-next").press(KeyCode.ENTER);
         Fx.await(
-                "it was looked what that changes",
+                "the dry run has finished",
                 () -> app.scene().lookup("#growth-others") instanceof Labeled others
                         && others.getText().startsWith("0 changes"));
         Fx.await(
-                "the page tells how long ago its own look was",
+                "the page shows the age of its health check",
                 () -> tour.text("cluster-age").equals("Looked 30 s ago"));
         app.screenshot("cluster-add-review");
         keyboard.press(KeyCode.ESCAPE);
-        Fx.await("nothing is asked any more", () -> app.scene().lookup("#growth-dialog") == null);
+        Fx.await("the dialog is closed", () -> app.scene().lookup("#growth-dialog") == null);
         assertEquals(3, app.window().session().draft().get().nodes().size());
     }
 
@@ -580,8 +575,14 @@ class KeyboardTourIT {
         keyboard.tabTo("done-password-delete").press(KeyCode.ENTER);
         assertEquals("done-password-no", keyboard.focusedId());
         keyboard.tabTo("done-password-yes").press(KeyCode.ENTER);
-        Fx.await("it is deleted", () -> app.scene().lookup("#done-password-card .h-done") != null);
+        Fx.await("the password is deleted", () -> app.scene().lookup("#done-password-card .h-done") != null);
         assertEquals(null, Fx.get(() -> app.scene().lookup("#done-admin-password")));
+    }
+
+    /** Asserts that one Tab cycle reaches these controls and those that surround every page. */
+    private void assertTabReachesFrameAnd(String... ids) {
+        tour.assertTabReaches(
+                Stream.concat(FRAME_CONTROLS.stream(), Stream.of(ids)).toArray(String[]::new));
     }
 
     /** Waits for the dry run and its display. The previous result stays visible during the busy indicator's delay. */

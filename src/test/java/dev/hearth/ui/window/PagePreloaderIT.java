@@ -19,15 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javafx.event.Event;
 import javafx.geometry.Bounds;
 import javafx.scene.Parent;
 import javafx.scene.control.TableView;
-import javafx.scene.input.MouseEvent;
-import javafx.scene.input.PickResult;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
 
 @ExtendWith(HeadlessToolkit.class)
 class PagePreloaderIT {
@@ -40,8 +38,7 @@ class PagePreloaderIT {
             WizardView view = app.window().session().view();
             Fx.run(() -> PagePreloader.install(view, this::schedule, Runnable::run));
             assertTrue(scheduled.isEmpty());
-            Fx.run(() -> Event.fireEvent(view, mouseMoved()));
-            Fx.run(() -> Event.fireEvent(view, mouseMoved()));
+            new FxRobot().moveTo(view).moveBy(5, 5);
             assertEquals(1, scheduled.size());
             int chunks = 0;
             while (!scheduled.isEmpty()) {
@@ -121,27 +118,5 @@ class PagePreloaderIT {
                                     ? describeVisibleNodes(inner)
                                     : Stream.empty());
                 });
-    }
-
-    private static MouseEvent mouseMoved() {
-        return new MouseEvent(
-                MouseEvent.MOUSE_MOVED,
-                5,
-                5,
-                5,
-                5,
-                null,
-                0,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                new PickResult(null, 5, 5));
     }
 }

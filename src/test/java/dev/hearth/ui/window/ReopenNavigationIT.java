@@ -12,6 +12,7 @@ import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -26,7 +27,6 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import org.junit.jupiter.api.Test;
@@ -129,11 +129,7 @@ class ReopenNavigationIT {
         Fx.run(() -> window.session.openNew(UiSamples.conflictingDraft()));
         MenuButton count = Fx.get(() -> (MenuButton) stage.getScene().lookup("#problem-count"));
         assertEquals("3 problems", Fx.get(count::getText));
-        Fx.run(() -> {
-            count.requestFocus();
-            count.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.SPACE, false, false, false, false));
-            count.fireEvent(new KeyEvent(KeyEvent.KEY_RELEASED, "", "", KeyCode.SPACE, false, false, false, false));
-        });
+        KeyboardDriver.pressChordOn(count, KeyCode.SPACE);
         Window popup = Fx.get(() -> Window.getWindows().stream()
                 .filter(each -> each != stage && each.isShowing())
                 .findFirst()

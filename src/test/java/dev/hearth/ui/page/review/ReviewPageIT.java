@@ -23,6 +23,7 @@ import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
@@ -37,7 +38,6 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.AfterEach;
@@ -142,8 +142,7 @@ class ReviewPageIT {
                 Fx.get(() ->
                         ((Parent) node("#changes")).getChildrenUnmodifiable().size()),
                 "it is said that there is none");
-        Fx.run(() -> node("#changes-search")
-                .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+        KeyboardDriver.pressChordOn(Fx.get(() -> node("#changes-search")), KeyCode.ESCAPE);
         assertEquals(
                 changeCount,
                 Fx.get(() -> model.filteredChanges().values().stream()

@@ -10,13 +10,13 @@ import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.Locale;
 import javafx.scene.Scene;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
@@ -47,9 +47,7 @@ class ScriptDialogIT {
                 684));
         Fx.run(exports::showScript);
         assertEquals(1, openDialogCount(stage.getScene()));
-        Fx.run(() -> stage.getScene()
-                .lookup("#script-lines")
-                .fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ESCAPE, false, false, false, false)));
+        KeyboardDriver.pressChordOn(Fx.get(() -> stage.getScene().lookup("#script-lines")), KeyCode.ESCAPE);
         assertEquals(0, openDialogCount(stage.getScene()));
         Fx.run(exports::showScript);
         Fx.run(model::onLeave);

@@ -17,6 +17,7 @@ import dev.hearth.ui.testing.ClippingCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,14 +42,12 @@ import javafx.scene.control.TreeCell;
 import javafx.scene.control.TreeView;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseButton;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
 import javafx.scene.layout.Region;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.testfx.api.FxRobot;
 
 @ExtendWith(HeadlessToolkit.class)
 class RunPageIT {
@@ -371,29 +370,12 @@ class RunPageIT {
                         + GraphModel.of(scenario.plan())
                                 .groupOf(scenario.ordinal("node2/join-server"))
                                 .index());
-        Fx.run(() -> box.fireEvent(new MouseEvent(
-                MouseEvent.MOUSE_CLICKED,
-                1,
-                1,
-                1,
-                1,
-                MouseButton.PRIMARY,
-                1,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                false,
-                true,
-                null)));
+        new FxRobot().clickOn(box);
         Fx.await("what was chosen is shown", () -> firstVisibleRow(list) > 0);
     }
 
     private static void scroll(Node list, double up) {
+        // The robot scrolls in whole wheel notches only, not by a distance in pixels.
         Fx.run(() -> {
             list.lookup(".indexed-cell")
                     .fireEvent(new ScrollEvent(
@@ -443,12 +425,7 @@ class RunPageIT {
     }
 
     private static void press(ListView<?> log, KeyCode key) {
-        Fx.run(() -> {
-            log.requestFocus();
-            for (var type : List.of(KeyEvent.KEY_PRESSED, KeyEvent.KEY_RELEASED)) {
-                log.fireEvent(new KeyEvent(type, "", "", key, false, false, false, false));
-            }
-        });
+        KeyboardDriver.pressChordOn(log, key);
     }
 
     private static boolean isAtEnd(ListView<?> log) {
@@ -474,12 +451,12 @@ class RunPageIT {
         assertEquals(shown, copied.size());
         assertTrue(copied.getFirst().matches("\\d\\d:\\d\\d:\\d\\d \\w+ node1/connect: .+"), copied.getFirst());
         Fx.run(() -> log.getSelectionModel().selectIndices(0, 1));
-        Fx.run(() -> log.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.C, false, true, false, false)));
+        KeyboardDriver.pressChordOn(log, KeyCode.CONTROL, KeyCode.C);
         assertEquals(
                 copied.subList(0, 2),
                 Fx.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList());
         Fx.run(() -> log.getSelectionModel().clearAndSelect(1));
-        Fx.run(() -> log.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.C, false, true, false, false)));
+        KeyboardDriver.pressChordOn(log, KeyCode.CONTROL, KeyCode.C);
         assertEquals(
                 copied.subList(1, 2),
                 Fx.get(() -> Clipboard.getSystemClipboard().getString()).lines().toList());
