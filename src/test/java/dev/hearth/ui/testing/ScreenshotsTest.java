@@ -1,12 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.testing.Screenshots.Mode;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ScreenshotsTest {
@@ -28,6 +39,42 @@ class ScreenshotsTest {
         graphics.drawString(text, 40, 40);
         graphics.dispose();
         return image;
+    }
+
+    @Test
+    void writesToPublishedFolderOnlyInUpdateMode() {
+        Path output = Path.of("target", "screenshots");
+        assertEquals(List.of(output), Mode.parse("").foldersFor("welcome"));
+        assertEquals(List.of(output), Mode.parse("all").foldersFor("welcome"));
+        assertEquals(
+                List.of(output, Path.of("screenshots")), Mode.parse("update").foldersFor("welcome"));
+    }
+
+    @Test
+    void rendersUnpublishedScenesOnlyInAllMode() {
+        assertEquals(List.of(), Mode.parse("").foldersFor("git-failed"));
+        assertEquals(List.of(), Mode.parse("update").foldersFor("git-failed"));
+        assertEquals(
+                List.of(Path.of("target", "screenshots")), Mode.parse("all").foldersFor("git-failed"));
+    }
+
+    @Test
+    void rejectsUnknownMode() {
+        assertThrows(IllegalArgumentException.class, () -> Mode.parse("true"));
+    }
+
+    @Test
+    void publishedFolderHoldsExactlyThePublishedScenes() throws IOException {
+        Set<String> expected = Screenshots.PUBLISHED.stream()
+                .flatMap(name -> Stream.of(Theme.LIGHT, Theme.DARK).map(theme -> Screenshots.fileName(name, theme)))
+                .collect(Collectors.toSet());
+        try (Stream<Path> files = Files.list(Screenshots.PUBLISHED_FOLDER)) {
+            assertEquals(
+                    expected,
+                    files.map(file -> file.getFileName().toString())
+                            .filter(name -> name.endsWith(".png"))
+                            .collect(Collectors.toSet()));
+        }
     }
 
     @Test
