@@ -52,7 +52,7 @@ class GraphViewIT {
         assertTrue(hasPseudoClass(box, "done"));
         assertFalse(hasPseudoClass(box, "waiting"));
         Fx.run(() -> graph.updateStep(ordinal("node1/config"), StepStatus.FAILED, ""));
-        assertTrue(hasPseudoClass(box, "failed"), "one failed step makes its group failed");
+        assertTrue(hasPseudoClass(box, "failed"), "a group fails if one of its steps fails");
         assertEquals(
                 "k3s, node1, Failed · 5 of 6".replace("5 of 6", allButOneReady("node1/config")),
                 Fx.get(box::getAccessibleText));
@@ -75,7 +75,7 @@ class GraphViewIT {
         assertEquals(
                 1,
                 model.groupOf(selections.getLast()).steps().indexOf(selections.getLast()),
-                "in an unfolded group the arrow goes to its next step");
+                "in an expanded group, the arrow key selects the next step");
         press(graph, KeyCode.SPACE);
         assertEquals(collapsedHeight, height(graph, group));
     }
@@ -87,7 +87,7 @@ class GraphViewIT {
         double collapsedHeight = height(graph, group);
         new FxRobot().clickOn(Fx.get(() -> graph.lookup("#graph-fold-" + group)));
         assertTrue(height(graph, group) > collapsedHeight + 60);
-        assertEquals(List.of(), selections, "to look into a group is not to choose one of its steps");
+        assertEquals(List.of(), selections, "expanding a group selects none of its steps");
         Fx.run(() -> graph.lookup("#graph-fold-" + group).executeAccessibleAction(AccessibleAction.FIRE));
         assertEquals(collapsedHeight, height(graph, group));
     }
@@ -150,7 +150,7 @@ class GraphViewIT {
         Fx.run(() -> graph.updateStep(0, StepStatus.ACTING, ""));
         assertTrue(Fx.get(graph::isAnimating));
         Fx.run(() -> graph.getScene().getPreferences().setReducedMotion(true));
-        assertFalse(Fx.get(graph::isAnimating), "who asks for less movement has it at once");
+        assertFalse(Fx.get(graph::isAnimating), "reduced motion takes effect immediately");
         Fx.run(() -> graph.getScene().getPreferences().setReducedMotion(false));
         assertTrue(Fx.get(graph::isAnimating));
         Fx.run(() -> graph.updateStep(0, StepStatus.DONE, ""));
@@ -202,7 +202,7 @@ class GraphViewIT {
 
     private static void resize(Stage stage, int height) {
         Fx.run(() -> stage.setHeight(height));
-        Fx.await("the window has its size", () -> stage.getScene().getHeight() == height);
+        Fx.await("the window is resized", () -> stage.getScene().getHeight() == height);
         Screenshots.settle(stage);
     }
 

@@ -53,12 +53,12 @@ class SubnetMapIT {
         dragMouse("192.168.1.200", "192.168.1.60", "192.168.1.50");
         assertEquals("192.168.1.50", network().vip());
         dragMouse("192.168.1.210", "192.168.1.215", "192.168.1.230");
-        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "held in the middle it moves as a whole");
+        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "dragging the middle moves the range");
         assertEquals("192.168.1.221", network().traefik());
         dragMouse("192.168.1.240", "192.168.1.245", "192.168.1.250");
-        assertEquals("192.168.1.221-192.168.1.250", network().pool(), "held at its end it grows");
+        assertEquals("192.168.1.221-192.168.1.250", network().pool(), "dragging the end resizes the range");
         KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
-        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "one drag is one step");
+        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "one drag is one undo step");
         KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
         KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
         assertEquals(UiSamples.draft().network(), network());
@@ -72,8 +72,8 @@ class SubnetMapIT {
             gateway.appendText("7");
         });
         KeyboardDriver.pressChord(KeyCode.CONTROL, KeyCode.Z);
-        assertEquals("192.168.1.1", network().gateway(), "a field takes back what was typed into it");
-        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "and nothing else");
+        assertEquals("192.168.1.1", network().gateway(), "a text field undoes its own input");
+        assertEquals("192.168.1.221-192.168.1.240", network().pool(), "nothing else changes");
     }
 
     @Test

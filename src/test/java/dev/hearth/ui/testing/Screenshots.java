@@ -98,22 +98,19 @@ public final class Screenshots {
         return !MODE.foldersFor(name).isEmpty();
     }
 
-    /** Takes screenshots in both themes at 1280x800. */
-    public static void take(String name, Supplier<? extends Parent> root) {
-        take(name, root, WIDTH, HEIGHT, scene -> {});
-    }
-
     /**
-     * Takes screenshots in both themes.
+     * Shows the content, takes screenshots in both themes, and returns its state.
      *
      * @param prepare puts the shown scene into the desired state, on the FX thread
      */
-    public static void take(
+    public static PageState take(
             String name, Supplier<? extends Parent> root, int width, int height, Consumer<Scene> prepare) {
         Stage stage = Fx.get(() -> show(Theme.LIGHT, root.get(), width, height));
         Fx.run(() -> prepare.accept(stage.getScene()));
         takeInBothThemes(stage, name, theme -> {});
+        PageState state = Fx.get(() -> new PageState(stage.getScene().getRoot(), List.of()));
         Fx.run(stage::close);
+        return state;
     }
 
     /**

@@ -83,22 +83,27 @@ public final class SessionFixture {
     }
 
     /**
-     * Shows the wizard and takes screenshots in both themes.
+     * Shows the wizard, checks its accessible names, takes screenshots, and returns the state of the page.
      *
      * @param page the page that is expected to be shown
      * @param prepare puts the wizard into the desired state, on the FX thread
      */
-    public static void screenshot(String name, PageId page, FakeWorkbench workbench, Consumer<SessionFixture> prepare) {
+    public static PageState screenshot(
+            String name, PageId page, FakeWorkbench workbench, Consumer<SessionFixture> prepare) {
         SessionFixture window = Fx.get(() -> create(workbench).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> prepare.accept(window));
-        Fx.await("what is to be seen in " + name, () -> window.readyForScreenshot.getAsBoolean());
+        Fx.await(name + " is in the expected state", () -> window.readyForScreenshot.getAsBoolean());
         Screenshots.takeInBothThemes(stage, name, window.session.view()::show);
         assertEquals(
                 page, Fx.get(() -> window.session.wizard().currentProperty().get()));
         assertEquals(List.of(), Fx.get(() -> AccessibilityCheck.findViolations(window.session.view())));
+        PageState state = Fx.get(() -> new PageState(
+                window.session.view(),
+                window.session.wizard().currentPage().problems().getValue()));
         Fx.run(stage::close);
+        return state;
     }
 
     public Scene scene() {

@@ -125,7 +125,7 @@ class ClusterImportIT {
         assertEquals(
                 List.of(),
                 Fx.get(() -> window.session.wizard().currentPage().problems().getValue()),
-                "the address is that server's, and no conflict");
+                "the server's own IP is not a conflict");
         Fx.run(stage::close);
     }
 
@@ -197,7 +197,7 @@ class ClusterImportIT {
         open();
         Fx.run(() -> window.session.openNew(attic));
         Fx.await(
-                "the keychain has told",
+                "the keychain has responded",
                 () -> workbench.find(SecretRef.recoveryPassphrase()).isPresent());
         Fx.run(() -> window.session.wizard().navigateTo(PageId.WELCOME));
         click("#welcome-kit");
@@ -242,7 +242,7 @@ class ClusterImportIT {
             stage.setHeight(height);
         });
         Fx.await(
-                "the window has its size",
+                "the window is resized",
                 () -> stage.getScene().getWidth() == width && stage.getScene().getHeight() == height);
         click("#welcome-adoption");
         type("#name", "home");
@@ -258,7 +258,7 @@ class ClusterImportIT {
         assertEquals(
                 new BoundingBox(0, 0, width, height),
                 Fx.get(() -> window.session.view().getBoundsInParent()),
-                "nothing is drawn outside");
+                "nothing is drawn outside the bounds");
         Fx.run(stage::close);
     }
 

@@ -45,9 +45,10 @@ class PagePreloaderIT {
                 Fx.run(scheduled.remove());
                 chunks++;
             }
-            assertTrue(chunks > 2 * PageId.values().length, chunks + " pieces");
+            assertTrue(chunks > 2 * PageId.values().length, chunks + " chunks");
             assertEquals(Optional.empty(), Fx.get(view::preloadNextChunk));
-            assertTrue(longestDelay.compareTo(Duration.ofSeconds(1)) > 0, "while others only pass by");
+            assertTrue(
+                    longestDelay.compareTo(Duration.ofSeconds(1)) > 0, "some chunks are delayed by more than a second");
         }
     }
 
@@ -55,7 +56,8 @@ class PagePreloaderIT {
     void preloadedPageMatchesPageBuiltOnDemand() {
         Map<PageId, List<String>> onDemand = renderPages(0);
         assertEquals(List.of(), differences(onDemand, renderPages(Integer.MAX_VALUE)));
-        assertEquals(List.of(), differences(onDemand, renderPages(3)), "asked for before it was ready");
+        assertEquals(
+                List.of(), differences(onDemand, renderPages(3)), "a page requested before preloading has finished");
     }
 
     private Runnable schedule(Duration delay, Runnable task) {

@@ -104,14 +104,14 @@ class ReviewPageIT {
             return shown;
         });
         Fx.await(
-                "all is known",
+                "the review is complete",
                 () -> model.downloadsProperty().getValue().value().isPresent());
         Screenshots.settle(stage);
 
         assertTrue(Fx.get(
                 () -> node("#changes-node1").lookupAll(".h-change-row").stream().allMatch(Node::isVisible)));
-        assertFalse(Fx.get(() -> isShown("#changes-node2 .h-change-row")), "the others begin folded");
-        assertTrue(Fx.get(() -> isShown("#restarts-node2")), "that a machine restarts is never folded");
+        assertFalse(Fx.get(() -> isShown("#changes-node2 .h-change-row")), "the other sections start collapsed");
+        assertTrue(Fx.get(() -> isShown("#restarts-node2")), "a reboot is never collapsed");
         assertFalse(Fx.get(() -> isShown("#restarts-node1")));
         assertEquals(
                 List.of(ProblemCode.RESTART_UNCONFIRMED),
@@ -134,14 +134,14 @@ class ReviewPageIT {
         assertEquals(
                 "Showing 1 of " + changeCount + " changes",
                 Fx.get(() -> ((Labeled) node("#changes-counted")).getText()));
-        assertTrue(Fx.get(() -> isShown("#changes-node2 .h-change-row")), "what was looked for is not folded");
+        assertTrue(Fx.get(() -> isShown("#changes-node2 .h-change-row")), "search results are expanded");
         Fx.run(() -> ((TextField) node("#changes-search")).setText("no such thing"));
         Screenshots.settle(stage);
         assertEquals(
                 1,
                 Fx.get(() ->
                         ((Parent) node("#changes")).getChildrenUnmodifiable().size()),
-                "it is said that there is none");
+                "only the no-results message is shown");
         KeyboardDriver.pressChordOn(Fx.get(() -> node("#changes-search")), KeyCode.ESCAPE);
         assertEquals(
                 changeCount,
@@ -160,7 +160,7 @@ class ReviewPageIT {
                                 .orElseThrow()
                                 .totalPullBytes())
                         > 0,
-                "what the nodes pull is counted, too");
+                "image pulls count as downloads");
         assertEquals(
                 List.of(),
                 Fx.get(() -> AccessibilityCheck.findViolations(stage.getScene().getRoot())));

@@ -91,7 +91,9 @@ class RunPageIT {
                         .step()));
         assertEquals("Join as a server", Fx.get(() -> ((Labeled) find(stage, "#run-detail-title")).getText()));
         Fx.run(() -> list.getSelectionModel().select(0));
-        Fx.await("the list leads", () -> model.selectedProperty().get() != scenario.ordinal("node2/join-server"));
+        Fx.await(
+                "the selection follows the list",
+                () -> model.selectedProperty().get() != scenario.ordinal("node2/join-server"));
         String title = Fx.get(() -> ((Labeled) find(stage, "#run-detail-title")).getText());
         assertEquals(
                 model.labels()
@@ -126,7 +128,7 @@ class RunPageIT {
         String cause = texts.get(
                 "status.hindered",
                 Map.of("cause", texts.get("problem." + suspect.code().id() + ".title")));
-        assertTrue(Fx.get(() -> stage.getScene().lookup("#run-problem") == null), "it has not failed");
+        assertTrue(Fx.get(() -> stage.getScene().lookup("#run-problem") == null), "the run has not failed");
         assertEquals(
                 texts.get("problem." + suspect.code().id() + ".title"),
                 Fx.get(() -> ((Labeled) find(stage, "#run-hint-title")).getText()));
@@ -147,7 +149,9 @@ class RunPageIT {
                         .toList()));
         Screenshots.takeInBothThemes(stage, "run-hindered", theme -> {});
         otherScenario.pollStep("node2/join-server", 3, null);
-        Fx.await("it is gone with what hindered", () -> stage.getScene().lookup("#run-hint") == null);
+        Fx.await(
+                "the hint disappears after the step recovers",
+                () -> stage.getScene().lookup("#run-hint") == null);
         assertTrue(Fx.get(() -> stage.getScene().getRoot().lookupAll(".graph-box").stream()
                 .noneMatch(box -> box.getAccessibleText().endsWith(cause))));
         Fx.run(stage::close);
@@ -158,7 +162,7 @@ class RunPageIT {
         Stage stage = open(Theme.LIGHT);
         scenario.runUntilJoins().startJoin("node2/join-server", 4);
         Region activity = (Region) find(stage, "#run-now");
-        Fx.await("it waits", () -> ((Labeled) activity).getText().contains("elapsed (usually"));
+        Fx.await("the step is waiting", () -> ((Labeled) activity).getText().contains("elapsed (usually"));
         resize(stage, WIDTH / 2);
         assertEquals(
                 List.of(),
@@ -167,18 +171,18 @@ class RunPageIT {
                         .toList());
         double height = activity.getHeight();
         scenario.satisfyStep("node2/join-server", "Ready");
-        Fx.await("it is over", () -> !((Labeled) activity).getText().contains("elapsed (usually"));
+        Fx.await("the step has finished", () -> !((Labeled) activity).getText().contains("elapsed (usually"));
         Screenshots.settle(stage);
         assertEquals(height, activity.getHeight());
         scenario.end(RunEvent.Outcome.CANCELLED);
         Fx.await("the run has ended", () -> !model.isRunning());
         Screenshots.settle(stage);
-        assertTrue(activity.getHeight() < height, "nothing changes any more, and no empty line stays");
+        assertTrue(activity.getHeight() < height, "a finished run leaves no empty row");
     }
 
     private static void resize(Stage stage, int width) {
         Fx.run(() -> stage.setWidth(width));
-        Fx.await("the window has its size", () -> stage.getScene().getWidth() == width);
+        Fx.await("the window is resized", () -> stage.getScene().getWidth() == width);
         Screenshots.settle(stage);
     }
 
@@ -207,7 +211,7 @@ class RunPageIT {
         assertEquals(List.of(RunEvent.CancelMode.FINISH_STEPS), scenario.cancels);
         assertEquals(List.of(), closed);
         scenario.end(RunEvent.Outcome.CANCELLED);
-        Fx.await("closed at the end", () -> closed.equals(List.of("closed")));
+        Fx.await("the window closes after the run", () -> closed.equals(List.of("closed")));
         assertTrue(Fx.get(() -> page.mayClose(null, () -> closed.add("again"))));
     }
 
@@ -217,9 +221,9 @@ class RunPageIT {
         scenario.runUntilJoins();
         ListView<?> log = (ListView<?>) find(stage, "#run-log");
         showIndividualLines(stage);
-        Fx.await("all lines are there", () -> log.getItems().size() > 60);
+        Fx.await("all log lines have arrived", () -> log.getItems().size() > 60);
         Fx.run(() -> ((TextField) find(stage, "#run-log-search")).setText("pong from"));
-        Fx.await("one line is left", () -> log.getItems().size() == 1);
+        Fx.await("one log line remains", () -> log.getItems().size() == 1);
     }
 
     @Test
@@ -228,18 +232,20 @@ class RunPageIT {
         scenario.runUntilJoins();
         ListView<?> log = (ListView<?>) find(stage, "#run-log");
         showIndividualLines(stage);
-        Fx.await("the end is in sight", () -> isAtEnd(log));
+        Fx.await("the last line is visible", () -> isAtEnd(log));
         press(log, KeyCode.HOME);
-        Fx.await("the beginning is in sight", () -> !isAtEnd(log));
-        scenario.startJoin("node2/join-server", 1).logOutput("node2/join-server", "one line more");
-        Fx.await("the line came", () -> log.getItems().getLast().toString().contains("one line more"));
-        Fx.run(() -> {});
-        assertFalse(Fx.get(() -> isAtEnd(log)), "who reads is left alone");
-        press(log, KeyCode.END);
-        scenario.logOutput("node2/join-server", "the last line");
+        Fx.await("the first line is visible", () -> !isAtEnd(log));
+        scenario.startJoin("node2/join-server", 1).logOutput("node2/join-server", "another log line has arrived");
         Fx.await(
-                "the end is followed again",
-                () -> log.getItems().getLast().toString().contains("the last line") && isAtEnd(log));
+                "the log line has arrived",
+                () -> log.getItems().getLast().toString().contains("another log line has arrived"));
+        Fx.run(() -> {});
+        assertFalse(Fx.get(() -> isAtEnd(log)), "the scroll position is kept while the user reads");
+        press(log, KeyCode.END);
+        scenario.logOutput("node2/join-server", "the last line is shown");
+        Fx.await(
+                "auto-scroll has resumed",
+                () -> log.getItems().getLast().toString().contains("the last line is shown") && isAtEnd(log));
     }
 
     @Test
@@ -248,17 +254,17 @@ class RunPageIT {
         scenario.runUntilJoins();
         ListView<?> log = (ListView<?>) find(stage, "#run-log");
         showIndividualLines(stage);
-        Fx.await("the end is in sight", () -> isAtEnd(log));
+        Fx.await("the last line is visible", () -> isAtEnd(log));
         press(log, KeyCode.HOME);
-        Fx.await("the beginning is in sight", () -> !isAtEnd(log));
+        Fx.await("the first line is visible", () -> !isAtEnd(log));
         scenario.end(RunEvent.Outcome.CANCELLED);
         Fx.await("the run has ended", () -> !model.isRunning());
         assertFalse(Fx.get(() -> isAtEnd(log)));
         Fx.run(model::retry);
-        scenario.runUntilJoins().logOutput("node2/join-server", "the last line");
+        scenario.runUntilJoins().logOutput("node2/join-server", "the last line is shown");
         Fx.await(
-                "the end is followed",
-                () -> log.getItems().getLast().toString().contains("the last line") && isAtEnd(log));
+                "the log auto-scrolls",
+                () -> log.getItems().getLast().toString().contains("the last line is shown") && isAtEnd(log));
     }
 
     @Test
@@ -266,23 +272,23 @@ class RunPageIT {
         Stage stage = open(Theme.LIGHT);
         scenario.runUntilJoins().startJoin("node2/join-server", 1).startJoin("node3/join-server", 1);
         ListView<?> log = (ListView<?>) find(stage, "#run-log");
-        Fx.await("both join", () -> rowIndex(log, "node3/join-server") > 0 && isAtEnd(log));
+        Fx.await("both nodes are joining", () -> rowIndex(log, "node3/join-server") > 0 && isAtEnd(log));
         Fx.run(() -> log.getSelectionModel().clearAndSelect(rowIndex(log, "node2/join-server")));
         press(log, KeyCode.ENTER);
         for (int i = 1; i <= 60; i++) {
             scenario.logOutput("node2/join-server", "line " + i);
         }
-        Fx.await("its newest line is in sight", () -> isLineVisible(log, "line 60"));
+        Fx.await("the newest line is visible", () -> isLineVisible(log, "line 60"));
         Fx.run(() -> log.getSelectionModel().clearAndSelect(rowIndex(log, "node1/connect")));
         press(log, KeyCode.ENTER);
         for (int i = 61; i <= 120; i++) {
             scenario.logOutput("node2/join-server", "line " + i);
         }
         Fx.await(
-                "the lines came",
+                "the log lines have arrived",
                 () -> log.getItems().stream().anyMatch(each -> each.toString().contains("line 120")));
         Screenshots.settle(stage);
-        assertFalse(Fx.get(() -> isLineVisible(log, "line 120")), "what is done is unfolded to be read");
+        assertFalse(Fx.get(() -> isLineVisible(log, "line 120")), "the finished group is expanded");
     }
 
     private static int rowIndex(ListView<?> log, String step) {
@@ -317,7 +323,7 @@ class RunPageIT {
                         .toList()));
         scenario.runUntilJoins();
         Fx.run(() -> target.getSelectionModel().select("desktop"));
-        Fx.await("only its lines are left", () -> {
+        Fx.await("only the matching log lines remain", () -> {
             List<?> rows = ((ListView<?>) find(stage, "#run-log")).getItems();
             return !rows.isEmpty()
                     && rows.stream().allMatch(each -> ((LogRow) each).step().startsWith("desktop/"));
@@ -335,18 +341,20 @@ class RunPageIT {
         scenario.runUntilJoins();
         ListView<?> log = (ListView<?>) find(stage, "#run-log");
         showIndividualLines(stage);
-        Fx.await("the end is in sight", () -> isAtEnd(log));
+        Fx.await("the last line is visible", () -> isAtEnd(log));
         scroll(log, 400);
-        Fx.await("older lines are in sight", () -> !isAtEnd(log));
-        scenario.logOutput("node2/join-server", "one line more");
-        Fx.await("the line came", () -> log.getItems().getLast().toString().contains("one line more"));
+        Fx.await("older lines are visible", () -> !isAtEnd(log));
+        scenario.logOutput("node2/join-server", "another log line has arrived");
+        Fx.await(
+                "the log line has arrived",
+                () -> log.getItems().getLast().toString().contains("another log line has arrived"));
         Screenshots.settle(stage);
         assertFalse(Fx.get(() -> isAtEnd(log)));
         scroll(log, -4000);
-        scenario.logOutput("node2/join-server", "the last line");
+        scenario.logOutput("node2/join-server", "the last line is shown");
         Fx.await(
-                "the end is followed again",
-                () -> log.getItems().getLast().toString().contains("the last line") && isAtEnd(log));
+                "auto-scroll has resumed",
+                () -> log.getItems().getLast().toString().contains("the last line is shown") && isAtEnd(log));
     }
 
     @Test
@@ -355,13 +363,15 @@ class RunPageIT {
         scenario.runUntilJoins().startJoin("node2/join-server", 1);
         TreeView<?> list = (TreeView<?>) find(stage, "#run-steps");
         Fx.await(
-                "the list follows",
+                "the list shows the selected step",
                 () -> firstVisibleRow(list) > 0 && selected(list) == scenario.ordinal("node2/join-server"));
         Fx.run(list::requestFocus);
         scroll(list, 4000);
-        Fx.await("its beginning is in sight", () -> firstVisibleRow(list) == 0);
+        Fx.await("the first row is visible", () -> firstVisibleRow(list) == 0);
         scenario.satisfyStep("node2/join-server", "Ready").startJoin("node3/join-server", 1);
-        Fx.await("the run leads on", () -> model.selectedProperty().get() == scenario.ordinal("node3/join-server"));
+        Fx.await(
+                "the selection follows the run",
+                () -> model.selectedProperty().get() == scenario.ordinal("node3/join-server"));
         Screenshots.settle(stage);
         assertEquals(0, Fx.get(() -> firstVisibleRow(list)));
         Node box = find(
@@ -371,7 +381,7 @@ class RunPageIT {
                                 .groupOf(scenario.ordinal("node2/join-server"))
                                 .index());
         new FxRobot().clickOn(box);
-        Fx.await("what was chosen is shown", () -> firstVisibleRow(list) > 0);
+        Fx.await("the selected step is shown", () -> firstVisibleRow(list) > 0);
     }
 
     private static void scroll(Node list, double up) {
@@ -442,7 +452,7 @@ class RunPageIT {
         ListView<?> log = (ListView<?>) find(stage, "#run-log");
         Fx.run(() -> ((TextField) find(stage, "#run-log-search")).setText("node1/connect"));
         Fx.await(
-                "few lines are left",
+                "the log is filtered",
                 () -> !log.getItems().isEmpty() && log.getItems().size() < 10);
         int shown = Fx.get(() -> log.getItems().size());
         Fx.run(() -> ((Button) find(stage, "#run-log-copy")).fire());
@@ -483,12 +493,12 @@ class RunPageIT {
         });
         otherScenario.runUntilJoins().failStep("node2/join-server").end(RunEvent.Outcome.FAILED);
         Fx.await(
-                "it has failed",
+                "the run has failed",
                 () -> stage.getScene().lookup("#run-card-retry") != null
                         && !find(stage, "#run-card-retry").isDisabled());
-        assertFalse(Fx.get(() -> find(stage, "#run-retry").getParent().isVisible()), "each button once");
+        assertFalse(Fx.get(() -> find(stage, "#run-retry").getParent().isVisible()), "no button is duplicated");
         Fx.run(() -> failed.select(0));
-        assertTrue(Fx.get(() -> find(stage, "#run-retry").getParent().isVisible()), "and always within reach");
+        assertTrue(Fx.get(() -> find(stage, "#run-retry").getParent().isVisible()), "the actions stay reachable");
         Fx.run(() -> ((Button) find(stage, "#run-report")).fire());
         assertEquals(
                 List.of(),

@@ -21,6 +21,7 @@ import dev.hearth.ui.subnetmap.SubnetMap;
 import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
@@ -48,14 +49,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Takes screenshots of states that the Practice tour does not reach, such as a subnet too large for numbered cells and
- * findings of each kind.
+ * Checks page states that the Practice tour does not reach, such as a subnet too large for numbered cells and findings
+ * of each kind.
  */
 @ExtendWith(HeadlessToolkit.class)
-class PageScreenshotsIT {
+class PageStatesIT {
     @Test
     void welcomeShowsUnreadableDraft() {
-        screenshot(
+        PageState state = screenshot(
                 "welcome-unread",
                 PageId.WELCOME,
                 () -> {
@@ -77,6 +78,8 @@ class PageScreenshotsIT {
                     return workbench;
                 },
                 window -> {});
+        state.assertShows("open-home", "home");
+        state.assertShows("unread", "clusters/attic/draft.yaml");
     }
 
     @Test
@@ -143,7 +146,7 @@ class PageScreenshotsIT {
 
     @Test
     void networkShowsTakenClusterName() {
-        screenshot(
+        PageState state = screenshot(
                 "network-name-taken",
                 PageId.NETWORK,
                 () -> {
@@ -156,11 +159,12 @@ class PageScreenshotsIT {
                     window.session.save();
                     window.session.wizard().next();
                 });
+        state.assertProblems(ProblemCode.STORE_NAME_TAKEN);
     }
 
     @Test
     void nodesShowsPerNodeSshOverride() {
-        screenshot(
+        PageState state = screenshot(
                 "nodes-own-ssh",
                 PageId.NODES,
                 () -> {
@@ -193,30 +197,39 @@ class PageScreenshotsIT {
                     ((TextField) window.session.view().lookup("#nodes-ssh-passphrase")).setText("wrong");
                     click(window, "#test-connection");
                 });
+        state.assertShows("nodes-ssh-user", "pi");
+        state.assertShows("nodes-ssh-port", "2222");
+        state.assertShows("nodes-ssh-passphrase");
+        state.assertStatus("problem-count", "h-failed");
     }
 
     @Test
     void nodesShowsPassedPreflight() {
-        screenshot("nodes-fine", PageId.NODES, () -> withPreflightReport(UiSamples.passingReport()), window -> {
-            window.session.openNew(UiSamples.draft());
-            window.session.wizard().next();
-            layOut(window);
-            click(window, "#preflight-run");
-            click(window, "#preflight-figures-show");
-        });
+        PageState state =
+                screenshot("nodes-fine", PageId.NODES, () -> withPreflightReport(UiSamples.passingReport()), window -> {
+                    window.session.openNew(UiSamples.draft());
+                    window.session.wizard().next();
+                    layOut(window);
+                    click(window, "#preflight-run");
+                    click(window, "#preflight-figures-show");
+                });
+        state.assertProblems();
+        state.assertShows("preflight-figures", "Debian 12", "1500");
     }
 
     @Test
     void networkShowsAddressConflicts() {
-        screenshot("network-errors", PageId.NETWORK, FakeWorkbench::new, window -> {
+        PageState state = screenshot("network-errors", PageId.NETWORK, FakeWorkbench::new, window -> {
             window.session.openNew(UiSamples.conflictingDraft());
             window.session.wizard().next();
         });
+        state.assertShows("conflicts", "192.168.1.12", "192.168.1.190-192.168.1.199", "192.168.2.1");
+        state.assertStatus("problem-count", "h-failed");
     }
 
     @Test
     void nodesShowsPassphraseProtectedKey() {
-        screenshot(
+        PageState state = screenshot(
                 "nodes-locked-key",
                 PageId.NODES,
                 () -> {
@@ -236,6 +249,8 @@ class PageScreenshotsIT {
                     layOut(window);
                     click(window, "#test-connection");
                 });
+        state.assertShows("ssh-passphrase");
+        state.assertStatus("problem-count", "h-failed");
     }
 
     @Test
@@ -246,7 +261,7 @@ class PageScreenshotsIT {
         workbench.preflight = spec -> {
             started.countDown();
             never.await();
-            throw new AssertionError("nobody counts it down");
+            throw new AssertionError("The latch is never released");
         };
         SessionFixture window =
                 Fx.get(() -> SessionFixture.withBackgroundThreads(workbench).withTheme(Theme.LIGHT));
@@ -257,9 +272,9 @@ class PageScreenshotsIT {
             window.session.wizard().next();
             window.session.wizard().next();
         });
-        Fx.await("the check has begun", () -> started.getCount() == 0);
+        Fx.await("the preflight checks have started", () -> started.getCount() == 0);
         Fx.await(
-                "it is said that this takes its time",
+                "the busy indicator is shown",
                 () -> stage.getScene().getRoot().lookupAll(".h-running").stream()
                         .anyMatch(node ->
                                 node instanceof Labeled label && label.getText().startsWith("Checking all nodes")));
@@ -267,14 +282,14 @@ class PageScreenshotsIT {
         Screenshots.takeInBothThemes(stage, "nodes-checking", window.session.view()::show);
         Fx.run(() -> click(window, "#preflight-run"));
         Fx.await(
-                "it is stopped",
+                "the preflight checks have stopped",
                 () -> ((Labeled) stage.getScene().lookup("#next")).getText().contains("heck nodes"));
         Fx.run(stage::close);
     }
 
     @Test
     void reviewShowsPlanningFailure() {
-        screenshot(
+        PageState state = screenshot(
                 "review-failed",
                 PageId.REVIEW,
                 () -> {
@@ -292,17 +307,21 @@ class PageScreenshotsIT {
                     window.session.wizard().next();
                     window.session.wizard().next();
                 });
+        state.assertProblems(ProblemCode.MIRROR_UNREACHABLE);
+        state.assertShows("changes", "http://mirror.home.arpa/hearth");
+        state.assertDisabled("review-files-more");
     }
 
     @Test
     void reviewShowsExportedPlan() {
-        screenshotReview("review-exported", window -> {
+        PageState state = screenshotReview("review-exported", window -> {
             window.desktop.chosenPath = Optional.of(Path.of("/media/ann/stick"));
             layOut(window);
             click(window, "#review-save-plan");
             layOut(window);
             ((ScrollPane) window.session.view().lookup("#review-facts")).setVvalue(1);
         });
+        state.assertShows("review-exported", "home.hearth.yaml");
     }
 
     @Test
@@ -322,36 +341,45 @@ class PageScreenshotsIT {
 
     @Test
     void networkShowsLargeSubnet() {
-        screenshot(
+        PageState whole = screenshot(
                 "network-large",
                 PageId.NETWORK,
                 FakeWorkbench::new,
                 window -> window.session.openNew(UiSamples.largeSubnet()));
-        screenshot("network-large-part", PageId.NETWORK, FakeWorkbench::new, window -> {
+        whole.assertShows("map-strip");
+        whole.assertDisabled("map-zoom-out");
+        PageState zoomed = screenshot("network-large-part", PageId.NETWORK, FakeWorkbench::new, window -> {
             window.session.openNew(UiSamples.largeSubnet());
             layOut(window);
             SubnetMap map = (SubnetMap) window.session.view().lookup("#subnet-map");
             map.zoom(true);
             map.zoom(true);
         });
+        zoomed.assertEnabled("map-zoom-out");
+        zoomed.assertEnabled("map-whole");
     }
 
     @Test
     void nodesShowsPreflightMatrix() {
-        screenshot("nodes-matrix", PageId.NODES, () -> withPreflightReport(UiSamples.reportWithFindings()), window -> {
-            window.session.openNew(UiSamples.draft());
-            window.session.wizard().next();
-            window.session.wizard().next();
-            layOut(window);
-            click(window, "#preflight-as-matrix");
-            layOut(window);
-            ((ScrollPane) window.session.view().lookup("#preflight-scroll")).setVvalue(1);
-        });
+        PageState state = screenshot(
+                "nodes-matrix", PageId.NODES, () -> withPreflightReport(UiSamples.reportWithFindings()), window -> {
+                    window.session.openNew(UiSamples.draft());
+                    window.session.wizard().next();
+                    window.session.wizard().next();
+                    layOut(window);
+                    click(window, "#preflight-as-matrix");
+                    layOut(window);
+                    ((ScrollPane) window.session.view().lookup("#preflight-scroll")).setVvalue(1);
+                });
+        state.assertShows("preflight-matrix", "node1", "node2", "node3");
+        state.assertStatus("finding-node3-old-k3s", "h-failed");
+        state.assertStatus("finding-node1-res-disk", "h-warn");
+        state.assertShows("link-map", "4.2 ms");
     }
 
     @Test
     void nodesShowsHostImportDialog() {
-        screenshot(
+        PageState state = screenshot(
                 "nodes-hosts",
                 PageId.NODES,
                 () -> {
@@ -377,6 +405,9 @@ class PageScreenshotsIT {
                     ((TextArea) window.session.view().lookup("#hosts-pasted"))
                             .setText("ann@192.168.1.31\nann@192.168.1.32:2222");
                 });
+        state.assertShows("hosts-list", "ann@192.168.1.32:2222", "pi@192.168.1.21:2222", "ann@gate.example.com");
+        state.assertEnabled("host-192-168-1-40");
+        state.assertDisabled("host-192-168-1-11");
     }
 
     @Test
@@ -386,23 +417,34 @@ class PageScreenshotsIT {
             layOut(window);
             click(window, "#look");
         };
-        screenshot("network-looked", PageId.NETWORK, PageScreenshotsIT::withDevicesOnLan, scanned);
-        screenshot(
+        PageState map = screenshot("network-looked", PageId.NETWORK, PageStatesIT::withDevicesOnLan, scanned);
+        map.assertShows("look-said", "6");
+        map.assertHidden("map-table");
+        PageState table = screenshot(
                 "network-table",
                 PageId.NETWORK,
-                PageScreenshotsIT::withDevicesOnLan,
+                PageStatesIT::withDevicesOnLan,
                 scanned.andThen(window -> click(window, "#map-as-table")));
-        screenshot("network-router", PageId.NETWORK, PageScreenshotsIT::withDevicesOnLan, scanned.andThen(window -> {
-            @SuppressWarnings("unchecked")
-            ComboBox<Object> router = (ComboBox<Object>) window.session.view().lookup("#router");
-            router.getSelectionModel().select(4);
-            window.session
-                    .draft()
-                    .occupancyProperty()
-                    .set(window.session.draft().occupancyProperty().get().merge(UiSamples.leases()));
-            layOut(window);
-            ((ScrollPane) window.session.view().lookup("#network-scroll")).setVvalue(1);
-        }));
+        table.assertShows("map-table", "192.168.1.40", "AVM");
+        PageState recipe =
+                screenshot("network-router", PageId.NETWORK, PageStatesIT::withDevicesOnLan, scanned.andThen(window -> {
+                    @SuppressWarnings("unchecked")
+                    ComboBox<Object> router =
+                            (ComboBox<Object>) window.session.view().lookup("#router");
+                    router.getSelectionModel().select(4);
+                    window.session
+                            .draft()
+                            .occupancyProperty()
+                            .set(window.session
+                                    .draft()
+                                    .occupancyProperty()
+                                    .get()
+                                    .merge(UiSamples.leases()));
+                    layOut(window);
+                    ((ScrollPane) window.session.view().lookup("#network-scroll")).setVvalue(1);
+                }));
+        recipe.assertShows("router-recipe", "IPv4 Settings", "192.168.1.100", "192.168.1.199");
+        recipe.assertShows("router-leases", "192.168.1.150");
     }
 
     private static FakeWorkbench withDevicesOnLan() {
@@ -413,7 +455,7 @@ class PageScreenshotsIT {
 
     @Test
     void nodesShowsPreflightFindings() {
-        screenshot(
+        PageState state = screenshot(
                 "nodes-findings",
                 PageId.NODES,
                 () -> {
@@ -430,11 +472,14 @@ class PageScreenshotsIT {
                     layOut(window);
                     click(window, "#test-connection");
                 });
+        state.assertProblems(ProblemCode.DISK_FULL, ProblemCode.DISK_FULL, ProblemCode.NODE_FOREIGN_K3S);
+        state.assertShows("preflight-groups", "k3s.service v1.30.1");
+        state.assertEnabled("accept-all-res-disk");
     }
 
     @Test
     void reviewShowsInterruptedBuild() {
-        screenshot(
+        PageState state = screenshot(
                 "review-continued",
                 PageId.REVIEW,
                 () -> {
@@ -447,6 +492,8 @@ class PageScreenshotsIT {
                     layOut(window);
                     click(window, "#open-home");
                 });
+        state.assertProblems(ProblemCode.SUDO_PASSWORD_MISSING, ProblemCode.KIT_KEPT_NOWHERE);
+        state.assertEnabled("review-go-nodes");
     }
 
     @Test
@@ -480,7 +527,7 @@ class PageScreenshotsIT {
 
     @Test
     void clusterShowsSuggestedReplicaIncreases() {
-        screenshot(
+        PageState state = screenshot(
                 "cluster-copies",
                 PageId.CLUSTER,
                 () -> {
@@ -526,6 +573,9 @@ class PageScreenshotsIT {
                     layOut(window);
                     click(window, "#open-home");
                 });
+        state.assertShows("cluster-copies", "apps/blog/db.yaml:5", "apps/manifests/longhorn.yaml:19");
+        state.assertEnabled("copies-postgres-push");
+        state.assertEnabled("copies-argocd-push");
     }
 
     private static FakeWorkbench withPreflightReport(Preflight.Report report) {
@@ -552,8 +602,8 @@ class PageScreenshotsIT {
     }
 
     /** Takes a screenshot of the Review page for a control-plane-only plan, after its dry run. */
-    private static void screenshotReview(String name, Consumer<SessionFixture> prepare) {
-        screenshot(
+    private static PageState screenshotReview(String name, Consumer<SessionFixture> prepare) {
+        return screenshot(
                 name,
                 PageId.REVIEW,
                 () -> {
@@ -571,9 +621,9 @@ class PageScreenshotsIT {
                 });
     }
 
-    private static void screenshot(
+    private static PageState screenshot(
             String name, PageId page, Supplier<FakeWorkbench> workbench, Consumer<SessionFixture> prepare) {
-        SessionFixture.screenshot(
+        return SessionFixture.screenshot(
                 name,
                 page,
                 workbench.get(),

@@ -18,6 +18,7 @@ import dev.hearth.ui.page.run.ScriptedRun;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
 import java.time.Duration;
 import java.util.List;
@@ -31,9 +32,9 @@ import javafx.scene.layout.Pane;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Screenshots of dialogs for situations that Practice mode does not offer: old snapshots and an outdated k3s. */
+/** Checks the dialogs in situations that Practice mode does not offer: old snapshots and an outdated k3s. */
 @ExtendWith(HeadlessToolkit.class)
-class MaintenanceDialogScreenshotIT {
+class MaintenanceDialogIT {
     private static final List<EtcdSnapshot> SNAPSHOTS = List.of(
             snapshot("node1", "hearth-20261122-114800-node1-1795347480", 12),
             snapshot("node2", "etcd-snapshot-node2-1795348800", 720),
@@ -45,55 +46,71 @@ class MaintenanceDialogScreenshotIT {
     }
 
     @Test
-    void rendersSnapshotList() {
-        takeScreenshot(
+    void listsSnapshotsAndUnreachableServers() {
+        PageState state = takeScreenshot(
                 "cluster-snapshots",
                 OperationType.SNAPSHOT,
                 scene -> ((TableView<?>) scene.lookup("#snapshots"))
                         .getSelectionModel()
                         .select(1));
+        state.assertShows("snapshots", "before-the-move-node1-1795003200", "6.4 MB");
+        state.assertShows("snapshots-unseen", "192.168.5.13");
+        state.assertEnabled("snapshot-restore");
     }
 
     @Test
-    void rendersSnapshotRestore() {
-        takeScreenshot("cluster-restore", OperationType.RESTORE, scene -> {});
+    void restoreRequiresTypedConfirmation() {
+        PageState state = takeScreenshot("cluster-restore", OperationType.RESTORE, scene -> {});
+        state.assertShows("aftercare-dialog", "etcd-snapshot-node2-1795348800");
+        state.assertShows("aftercare-typed");
+        state.assertDisabled("aftercare-go");
     }
 
     @Test
-    void rendersClusterReset() {
+    void offersClusterResetForCurrentState() {
         takeScreenshot(
                 "cluster-restore-now",
                 OperationType.RESTORE,
                 "Unknown",
                 List.of(snapshot("node1", EtcdSnapshot.currentStateName("node1"), 0)),
                 scene -> assertEquals(
-                        "_Reset etcd", ((Labeled) scene.lookup("#aftercare-go")).getText(), "it goes back to nothing"));
+                        "_Reset etcd",
+                        ((Labeled) scene.lookup("#aftercare-go")).getText(),
+                        "a cluster reset restores no snapshot"));
     }
 
     @Test
-    void rendersK3sPatchUpgrade() {
-        takeScreenshot("cluster-upgrade", OperationType.UPGRADE, scene -> {});
+    void upgradeListsVersionOfEachNode() {
+        PageState state = takeScreenshot("cluster-upgrade", OperationType.UPGRADE, scene -> {});
+        state.assertShows("aftercare-versions", "node1", "node2", "node3", "v1.36.1+k3s1", "kube-vip v1.2.4");
+        state.assertEnabled("aftercare-go");
     }
 
     @Test
-    void rendersSealingKeyRotation() {
-        takeScreenshot("cluster-sealing-key", OperationType.SEALING_KEY, scene -> {});
+    void sealingKeyRotationNeedsNoTypedConfirmation() {
+        PageState state = takeScreenshot("cluster-sealing-key", OperationType.SEALING_KEY, scene -> {});
+        state.assertHidden("aftercare-typed");
+        state.assertEnabled("aftercare-go");
     }
 
     @Test
-    void rendersRemovalOfNodeWithLocalVolumes() {
-        takeScreenshot("cluster-remove-volumes", OperationType.REMOVAL, MaintenanceDialogScreenshotIT::selectThirdNode);
+    void removalListsLocalVolumesThatWillBeLost() {
+        PageState state =
+                takeScreenshot("cluster-remove-volumes", OperationType.REMOVAL, MaintenanceDialogIT::selectThirdNode);
+        state.assertShows("aftercare-volumes-list", "apps/photos", "200Gi", "apps/old-wiki");
+        state.assertShows("aftercare-losing");
+        state.assertDisabled("aftercare-go");
     }
 
     @Test
-    void rendersRemovalOfOfflineNode() {
+    void removalCountsOfflineNodeAsFailed() {
         takeScreenshot("cluster-remove-dead", OperationType.REMOVAL, "Unknown", scene -> {
             selectThirdNode(scene);
             assertTrue(
                     ((Labeled) scene.lookup("#aftercare-quorum"))
                             .getText()
                             .startsWith("Currently 0 of 3 servers can fail."),
-                    "it failed already");
+                    "the offline server counts as failed");
         });
     }
 
@@ -103,12 +120,13 @@ class MaintenanceDialogScreenshotIT {
         node.setValue("node3");
     }
 
-    private static void takeScreenshot(String name, OperationType operation, Consumer<Scene> prepare) {
-        takeScreenshot(name, operation, "True", prepare);
+    private static PageState takeScreenshot(String name, OperationType operation, Consumer<Scene> prepare) {
+        return takeScreenshot(name, operation, "True", prepare);
     }
 
-    private static void takeScreenshot(String name, OperationType operation, String ready, Consumer<Scene> prepare) {
-        takeScreenshot(name, operation, ready, SNAPSHOTS, prepare);
+    private static PageState takeScreenshot(
+            String name, OperationType operation, String ready, Consumer<Scene> prepare) {
+        return takeScreenshot(name, operation, ready, SNAPSHOTS, prepare);
     }
 
     /**
@@ -117,9 +135,9 @@ class MaintenanceDialogScreenshotIT {
      * @param ready the Ready condition of the third node
      * @param snapshots the available snapshots; the second one, or the only one, is selected
      */
-    private static void takeScreenshot(
+    private static PageState takeScreenshot(
             String name, OperationType operation, String ready, List<EtcdSnapshot> snapshots, Consumer<Scene> prepare) {
-        Screenshots.take(
+        return Screenshots.take(
                 name,
                 () -> {
                     FakeMonitoredCluster fake = new FakeMonitoredCluster(3, FakeMonitoredCluster.PLATFORM);

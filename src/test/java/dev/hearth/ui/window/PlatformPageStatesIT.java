@@ -27,6 +27,7 @@ import dev.hearth.port.DnsLookup.NameServer;
 import dev.hearth.ui.testing.FakeKeychain;
 import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.HeadlessToolkit;
+import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
@@ -42,9 +43,9 @@ import javafx.scene.control.TextInputControl;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Takes screenshots of the platform pages in each state: initial, filled in, busy, succeeded and failed. */
+/** Checks the platform pages in each state: initial, filled in, busy, succeeded and failed. */
 @ExtendWith(HeadlessToolkit.class)
-class PlatformScreenshotsIT {
+class PlatformPageStatesIT {
     private static final NameServer FIRST = new NameServer("ns-1.awsdns-01.org", Ipv4.of("192.0.2.1"));
     private static final NameServer SECOND = new NameServer("ns-2.awsdns-02.net", Ipv4.of("192.0.2.2"));
     private static final Route53 AWS = new Route53("AKIAIOSFODNN7EXAMPLE", "", "");
@@ -66,19 +67,22 @@ class PlatformScreenshotsIT {
 
     @Test
     void certificatesShowsControlPlaneOnlyScope() {
-        screenshot(
+        PageState state = screenshot(
                 "certificates-left-out",
                 PageId.CERTIFICATES,
                 Platform.empty().withScope("control-plane"),
                 workbench -> {},
                 window -> {});
+        state.assertProblems();
+        state.assertDisabled("certificates-domain");
+        state.assertDisabled("add-service");
     }
 
     @Test
     void certificatesShowsCompletedForm() {
         Certificates rfc2136 = new Certificates(
                 "home.example.com", "", "rfc2136", Route53.empty(), new Rfc2136("ns1.example.com", "hearth", ""));
-        screenshot(
+        PageState state = screenshot(
                 "certificates-filled",
                 PageId.CERTIFICATES,
                 Platform.empty()
@@ -88,11 +92,14 @@ class PlatformScreenshotsIT {
                                 new Service("printer", "192.168.1.6", "80", ""))),
                 workbench -> {},
                 window -> type(window, "#certificates-credential", "c2VjcmV0"));
+        state.assertProblems();
+        state.assertShows("provider-permission", "grant hearth zonesub TXT");
+        state.assertShows("services-name-1", "printer");
     }
 
     @Test
     void certificatesShowsRunningDnsTest() {
-        screenshot(
+        PageState state = screenshot(
                 "certificates-rehearsing",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
@@ -102,21 +109,24 @@ class PlatformScreenshotsIT {
                                     new ServerPropagation(FIRST, Duration.ofMillis(3200)),
                                     new ServerPropagation(SECOND, null)),
                             Duration.ofSeconds(4));
-                    throw new InterruptedException("it goes on for as long as the picture is taken");
+                    throw new InterruptedException("Leaves the test in its running state");
                 },
                 window -> {
                     testDnsCredentials(window);
                     // Clear the interrupt flag, which the page has set as if this were its own worker thread.
                     Thread.interrupted();
-                    assertNull(window.session.view().lookup("#rehearsal-result .h-running"), "nobody has waited yet");
+                    assertNull(
+                            window.session.view().lookup("#rehearsal-result .h-running"),
+                            "the busy indicator appears only after a delay");
                     window.readyForScreenshot =
                             () -> window.session.view().lookup("#rehearsal-result .h-running") != null;
                 });
+        state.assertShows("rehearsal-result", "ns-1.awsdns-01.org", "3.2 s", "ns-2.awsdns-02.net");
     }
 
     @Test
     void certificatesShowsSuccessfulDnsTest() {
-        screenshot(
+        PageState state = screenshot(
                 "certificates-rehearsed",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
@@ -128,12 +138,15 @@ class PlatformScreenshotsIT {
                         0,
                         null,
                         true),
-                PlatformScreenshotsIT::testDnsCredentials);
+                PlatformPageStatesIT::testDnsCredentials);
+        state.assertProblems();
+        state.assertStatus("rehearsal-result", "h-done");
+        state.assertShows("rehearsal-result", "3.2 s", "5.1 s", "example.com");
     }
 
     @Test
     void certificatesShowsFailedDnsTest() {
-        screenshot(
+        PageState state = screenshot(
                 "certificates-failed",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
@@ -149,12 +162,14 @@ class PlatformScreenshotsIT {
                                             "https://console.aws.amazon.com/iam/home#/users"))
                             .asException();
                 },
-                PlatformScreenshotsIT::testDnsCredentials);
+                PlatformPageStatesIT::testDnsCredentials);
+        state.assertProblems(ProblemCode.DNS_CREDENTIAL_FORBIDDEN);
+        state.assertShows("rehearsal-result", "route53:ChangeResourceRecordSets");
     }
 
     @Test
     void reviewShowsUncheckedNodes() {
-        screenshot(
+        PageState state = screenshot(
                 "review-unchecked",
                 PageId.REVIEW,
                 Platform.empty().withScope("control-plane"),
@@ -169,6 +184,7 @@ class PlatformScreenshotsIT {
                             .anyMatch(label -> label instanceof Labeled labeled
                                     && labeled.getText().startsWith("14 changes"));
                 });
+        state.assertProblems(ProblemCode.CHECKS_OPEN, ProblemCode.FEW_SERVERS);
     }
 
     @Test
@@ -184,25 +200,30 @@ class PlatformScreenshotsIT {
 
     @Test
     void gitShowsDeployKey() {
-        screenshot(
+        PageState state = screenshot(
                 "git-filled",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
                 workbench -> {},
                 window -> click(window, "#deploy-key-show"));
+        state.assertShows("deploy-key", "ssh-ed25519");
     }
 
     @Test
     void gitPromptsForUnknownHostKey() {
-        screenshot("git-host-key", PageId.GIT, Platform.empty().withGit(SSH), workbench -> {}, window -> {
-            click(window, "#git-test");
-            window.readyForScreenshot = () -> window.session.view().lookup("#git-test-result .h-running") != null;
-        });
+        PageState state =
+                screenshot("git-host-key", PageId.GIT, Platform.empty().withGit(SSH), workbench -> {}, window -> {
+                    click(window, "#git-test");
+                    window.readyForScreenshot =
+                            () -> window.session.view().lookup("#git-test-result .h-running") != null;
+                });
+        state.assertShows("fingerprint-github.com", "SHA256:");
+        state.assertDisabled("git-place");
     }
 
     @Test
     void gitShowsRepositoryWithUnrelatedContent() {
-        screenshot(
+        PageState state = screenshot(
                 "git-foreign",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
@@ -221,11 +242,13 @@ class PlatformScreenshotsIT {
                     assertTrue(window.session.view().lookupAll("#git-test-result .label").stream()
                             .anyMatch(label -> ((Labeled) label).getText().equals("Branches: dev, main")));
                 });
+        state.assertProblems(ProblemCode.GIT_FOREIGN);
+        state.assertEnabled("git-choice-branch");
     }
 
     @Test
     void gitOffersSeparateBranchInUnrelatedRepository() {
-        screenshot(
+        PageState state = screenshot(
                 "git-own-branch",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
@@ -238,21 +261,26 @@ class PlatformScreenshotsIT {
                     click(window, "#git-test");
                     click(window, "#git-choice-branch");
                 });
+        state.assertProblems();
+        state.assertShows("git-branch", "hearth/home");
+        state.assertShows("git-test-result", "hearth/home");
     }
 
     @Test
     void gitShowsSuccessfulTest() {
-        screenshot(
+        PageState state = screenshot(
                 "git-tested",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
                 workbench -> workbench.hosts.pinned.add("github.com"),
                 window -> click(window, "#git-test"));
+        state.assertProblems();
+        state.assertStatus("git-test-result", "h-done");
     }
 
     @Test
     void gitShowsChangedHostKey() {
-        screenshot(
+        PageState state = screenshot(
                 "git-host-key-changed",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
@@ -270,11 +298,13 @@ class PlatformScreenshotsIT {
                             .withRetry(RetryHint.NEVER));
                 },
                 window -> click(window, "#git-test"));
+        state.assertProblems(ProblemCode.GIT_HOST_KEY_CHANGED);
+        state.assertShows("git-test-result", "SHA256:+DiY3wvv", "SHA256:2bX1kq8R");
     }
 
     @Test
     void gitShowsRejectedDeployKey() {
-        screenshot(
+        PageState state = screenshot(
                 "git-refused-key",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
@@ -286,6 +316,9 @@ class PlatformScreenshotsIT {
                             .withDetail("Permission denied (publickey)."));
                 },
                 window -> click(window, "#git-test"));
+        state.assertProblems(ProblemCode.GIT_REFUSED);
+        state.assertStatus("git-test-result", "h-failed");
+        state.assertShows("git-test-result", "github.com");
     }
 
     @Test
@@ -301,7 +334,7 @@ class PlatformScreenshotsIT {
     @Test
     void gitShowsRejectedToken() {
         Git https = new Git("https", "https://git.example.com/ann/home.git", "", "", "");
-        screenshot(
+        PageState state = screenshot(
                 "git-failed",
                 PageId.GIT,
                 Platform.empty().withGit(https),
@@ -318,16 +351,21 @@ class PlatformScreenshotsIT {
                     type(window, "#git-token", "secret");
                     click(window, "#git-test");
                 });
+        state.assertProblems(ProblemCode.GIT_REFUSED);
+        state.assertStatus("git-test-result", "h-failed");
+        state.assertShows("git-test-result", "git.example.com");
     }
 
     @Test
     void recoveryShowsEmptyForm() {
-        screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), workbench -> {}, window -> {});
+        PageState state =
+                screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), workbench -> {}, window -> {});
+        state.assertProblems(ProblemCode.FIELD_EMPTY, ProblemCode.KIT_KEPT_NOWHERE);
     }
 
     @Test
     void recoveryShowsWeakAndMismatchedPassphrase() {
-        screenshot(
+        PageState state = screenshot(
                 "recovery-weak",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "", "/mnt/stick/old.kit.age")),
@@ -337,11 +375,17 @@ class PlatformScreenshotsIT {
                     type(window, "#recovery-repeat", "hearth12");
                     window.session.wizard().next();
                 });
+        state.assertProblems(
+                ProblemCode.PASSPHRASE_WEAK,
+                ProblemCode.PASSPHRASE_DIFFERS,
+                ProblemCode.FIELD_EMPTY,
+                ProblemCode.KIT_KEPT_NOWHERE);
+        state.assertStatus("recovery-strength-word", "h-failed");
     }
 
     @Test
     void recoveryShowsCompletedForm() {
-        screenshot(
+        PageState state = screenshot(
                 "recovery-filled",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
@@ -350,11 +394,13 @@ class PlatformScreenshotsIT {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
                     type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
                 });
+        state.assertProblems();
+        state.assertStatus("recovery-strength-word", "h-done");
     }
 
     @Test
     void recoveryShowsExistingKit() {
-        screenshot(
+        PageState state = screenshot(
                 "recovery-there",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
@@ -365,11 +411,14 @@ class PlatformScreenshotsIT {
                     type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
                     window.session.view().lookup("#recovery-passphrase").requestFocus();
                 });
+        state.assertProblems();
+        state.assertShows("recovery-there", "sealing-keys.yaml", "server-token");
+        state.assertEnabled("recovery-start-from");
     }
 
     @Test
     void recoveryShowsExistingKitWithDifferentPassphrase() {
-        screenshot(
+        PageState state = screenshot(
                 "recovery-locked",
                 PageId.RECOVERY,
                 Platform.empty()
@@ -383,8 +432,9 @@ class PlatformScreenshotsIT {
                     window.session.view().lookup("#recovery-passphrase").requestFocus();
                     assertTrue(
                             window.session.view().lookup("#recovery-there").isVisible(),
-                            "the way out is said where the passphrase is wrong");
+                            "the hint for a lost passphrase is shown");
                 });
+        state.assertProblems(ProblemCode.KIT_PASSPHRASE_WRONG, ProblemCode.KIT_MISSING);
     }
 
     @Test
@@ -404,7 +454,7 @@ class PlatformScreenshotsIT {
                                 SecretRef.recoveryPassphrase(),
                                 Secret.of("lantern-orbit-mussel-thirteen")),
                         UiSamples.draft().withPlatform(platform)));
-        screenshot(
+        PageState state = screenshot(
                 "review-platform",
                 PageId.REVIEW,
                 platform,
@@ -413,6 +463,10 @@ class PlatformScreenshotsIT {
                     workbench.hosts.pinned.add("github.com");
                 },
                 window -> {});
+        state.assertShows("review-domain", "*.home.example.com", "192.168.1.201");
+        state.assertShows("review-certificate", "Route 53");
+        state.assertShows("review-git", "git@github.com:ann/home.git", "hearth/home");
+        state.assertShows("review-services", "nas.home.example.com");
     }
 
     private static void testDnsCredentials(SessionFixture window) {
@@ -428,7 +482,7 @@ class PlatformScreenshotsIT {
         ((TextInputControl) window.session.view().lookup(selector)).setText(text);
     }
 
-    private static void screenshot(
+    private static PageState screenshot(
             String name,
             PageId page,
             Platform platform,
@@ -438,7 +492,7 @@ class PlatformScreenshotsIT {
         setUp.accept(workbench);
         workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         workbench.practice = true;
-        SessionFixture.screenshot(name, page, workbench, window -> {
+        return SessionFixture.screenshot(name, page, workbench, window -> {
             window.session.openNew(UiSamples.draft().withPlatform(platform));
             for (int i = 0;
                     i < PageId.values().length
