@@ -130,7 +130,12 @@ class TextBundlesTest {
         }
         assertEquals(List.of(), mismatches);
         assertEquals(
-                Set.of("evidence_de.properties", "problems_de.properties", "steps_de.properties", "ui_de.properties"),
+                Set.of(
+                        "components_de.properties",
+                        "evidence_de.properties",
+                        "problems_de.properties",
+                        "steps_de.properties",
+                        "ui_de.properties"),
                 translated);
     }
 

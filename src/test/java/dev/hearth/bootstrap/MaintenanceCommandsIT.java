@@ -331,7 +331,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 out.toString()
                         .lines()
                         .anyMatch(line ->
-                                line.matches("Traefik +(\\d+) of \\1 steps as planned, 1 of 1 workloads ready")),
+                                line.matches("Traefik +(\\d+) of \\1 steps up to date, 1 of 1 workloads ready")),
                 this::output);
         workbench.homelab().setPower("node3", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);

@@ -35,7 +35,7 @@ class OtherWorkstationIT extends AbstractCommandTest {
                 out.toString()
                         .lines()
                         .anyMatch(line ->
-                                line.matches("Traefik +(\\d+) of \\1 steps as planned, 1 of 1 workloads ready")),
+                                line.matches("Traefik +(\\d+) of \\1 steps up to date, 1 of 1 workloads ready")),
                 this::output);
         assertFalse(api().nodes().isEmpty(), "its kubeconfig is here now");
     }

@@ -200,12 +200,12 @@ class SubnetMapIT {
         open(UiSamples.draft());
         Fx.run(() -> ((Button) stage.getScene().lookup("#look")).fire());
         robot.moveTo(screenPosition("192.168.1.40"));
-        assertTrue(cursorText().startsWith("192.168.1.40: Another device"), this::cursorText);
+        assertTrue(cursorText().startsWith("192.168.1.40: Other device"), this::cursorText);
         Fx.run(() -> {
             ((ToggleButton) stage.getScene().lookup("#map-as-table")).fire();
             TableView<?> table = (TableView<?>) stage.getScene().lookup("#map-table");
             assertEquals(
-                    List.of("192.168.1.14–.39 Free", "192.168.1.40 Another device", "192.168.1.41–.99 Free"),
+                    List.of("192.168.1.14–.39 Free", "192.168.1.40 Other device", "192.168.1.41–.99 Free"),
                     IntStream.range(0, table.getItems().size())
                             .mapToObj(row -> table.getColumns().get(0).getCellData(row) + " "
                                     + table.getColumns().get(1).getCellData(row))

@@ -64,7 +64,7 @@ class RunReportViewModelTest {
                 .logOutput("node1/config", "restart k3s on node1")
                 .satisfyStep("cluster/vip", "192.168.5.200 pong from node1");
         assertEquals(
-                List.of("startet k3s auf node1 neu", "Vorhanden cluster/vip: 192.168.5.200 pong von node1"),
+                List.of("startet k3s auf node1 neu", "Aktuell cluster/vip: 192.168.5.200 pong von node1"),
                 german.log().all().stream().skip(1).map(LogLine::text).toList());
         german.select(scenario.ordinal("cluster/vip"));
         assertTrue(german.detailProperty()

@@ -28,7 +28,7 @@ class SleepInhibitorTest {
         model.stop(RunEvent.CancelMode.FINISH_STEPS);
         assertEquals(1, desktop.events.size(), "steps at work finish: the run goes on");
         scenario.end(RunEvent.Outcome.CANCELLED);
-        assertEquals(List.of("may sleep", "homelab: Stopped as you asked"), desktop.events.subList(1, 3));
+        assertEquals(List.of("may sleep", "homelab: Stopped at your request"), desktop.events.subList(1, 3));
         model.retry();
         assertEquals(4, desktop.events.size(), "and awake again");
     }

@@ -154,9 +154,9 @@ class BuildSummaryTest {
     void pointsToHostsFileWithoutPublicDomain() {
         assertTrue(dnsInstructions("home.example.com", "Linux").contains("at your DNS provider"));
         assertTrue(dnsInstructions("home.arpa", "Linux")
-                .startsWith("These pages open on this computer once the line below is at the end of /etc/hosts;"));
+                .startsWith("To reach these URLs from this computer, append the line below to /etc/hosts ("));
         assertTrue(dnsInstructions("attic.home.arpa", "Windows 11")
-                .contains(" C:\\Windows\\System32\\drivers\\etc\\hosts;"));
+                .contains(" C:\\Windows\\System32\\drivers\\etc\\hosts ("));
         assertFalse(dnsInstructions("home.arpa", "Mac OS X").contains("provider"));
     }
 
