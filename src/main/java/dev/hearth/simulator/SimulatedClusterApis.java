@@ -34,10 +34,11 @@ final class SimulatedClusterApis implements KubernetesApiFactory {
                 .revealText()
                 .lines()
                 .map(String::strip)
-                .filter(line -> line.startsWith("server: "))
+                .filter(line -> line.startsWith("server:"))
                 .findFirst()
                 .orElseThrow()
-                .substring("server: ".length());
+                .substring("server:".length())
+                .strip();
     }
 
     @Override
@@ -54,6 +55,7 @@ final class SimulatedClusterApis implements KubernetesApiFactory {
         String text = kubeconfig.revealText();
         if (!text.contains("kind: Config") || !text.contains("server: ")) {
             throw Problem.blocking(ProblemCode.KUBECONFIG_UNREADABLE, Map.of("file", "kubeconfig"))
+                    .withDetail("not a kubeconfig")
                     .asException();
         }
         String expected = world.withLock(now -> world.cluster().kubeconfig("", SimulatedCertificate.NONE));

@@ -58,6 +58,11 @@ final class SimulatedGitRemotes implements GitRemoteFactory {
         }
 
         @Override
+        public SortedMap<String, String> initialFiles() {
+            return world.withLock(now -> world.cluster().git().initialFiles());
+        }
+
+        @Override
         public String commit(String branch, Map<String, String> put, List<String> remove, String message)
                 throws ProblemException, InterruptedException {
             connect();

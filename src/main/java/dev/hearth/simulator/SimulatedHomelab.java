@@ -10,7 +10,6 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.execution.EngineClock;
-import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.DnsApiFactory;
 import dev.hearth.port.DnsLookup;
@@ -75,10 +74,15 @@ public final class SimulatedHomelab {
      * @param releases the versions to simulate
      */
     public SimulatedHomelab(EngineClock clock, Path folder, Releases releases) {
+        this(clock, folder, releases, NODE_COUNT);
+    }
+
+    /** Creates a homelab with up to nine nodes. */
+    public SimulatedHomelab(EngineClock clock, Path folder, Releases releases, int nodeCount) {
         this.clock = clock;
         world = new SimulatedWorld(
                 clock,
-                IntStream.rangeClosed(1, NODE_COUNT)
+                IntStream.rangeClosed(1, nodeCount)
                         .mapToObj(i -> new SimulatedNode("node" + i, Ipv4.of("192.168.5.1" + i)))
                         .toList());
         world.setContestedVip(VIP);
@@ -245,6 +249,11 @@ public final class SimulatedHomelab {
         });
     }
 
+    /** Returns the state behind the ports, for setting up a scenario directly. */
+    public SimulatedWorld world() {
+        return world;
+    }
+
     public Keychain keychain() {
         return keychain;
     }
@@ -278,7 +287,7 @@ public final class SimulatedHomelab {
         return new SimulatedNameServers(world);
     }
 
-    public ArtifactRepository artifacts() {
+    public SimulatedArtifacts artifacts() {
         return artifacts;
     }
 

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 
 /** The single repository on the simulated Git host. Access requires the world's lock. */
 public final class SimulatedGitRepository {
+    private static final String DEFAULT_BRANCH = "main";
+
     private final SortedMap<String, Head> heads = new TreeMap<>();
     private int commitCount;
 
@@ -30,9 +32,14 @@ public final class SimulatedGitRepository {
         return Optional.ofNullable(heads.get(branch));
     }
 
+    /** Returns the files that a new branch starts with, which are those of the default branch. */
+    public SortedMap<String, String> initialFiles() {
+        return new TreeMap<>(head(DEFAULT_BRANCH).map(Head::files).orElse(new TreeMap<>()));
+    }
+
     public String commit(String branch, Map<String, String> put, List<String> remove, Instant now) {
         SortedMap<String, String> files =
-                new TreeMap<>(head(branch).map(Head::files).orElse(new TreeMap<>()));
+                new TreeMap<>(head(branch).map(Head::files).orElseGet(this::initialFiles));
         SortedMap<String, String> before = new TreeMap<>(files);
         files.putAll(put);
         files.keySet().removeAll(remove);

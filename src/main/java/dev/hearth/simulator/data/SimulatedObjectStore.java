@@ -119,6 +119,11 @@ public final class SimulatedObjectStore {
         }
     }
 
+    /** Replaces or creates an object without changing its ownership. */
+    public void update(KubernetesManifest manifest, Instant now) {
+        store(manifest, now);
+    }
+
     public void delete(ObjectRef ref) {
         objects.remove(ref);
         lastApplied.remove(ref);

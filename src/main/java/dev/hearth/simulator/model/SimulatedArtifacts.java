@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** Simulates downloads without a network. Each file is a short placeholder that identifies it. */
 public final class SimulatedArtifacts implements ArtifactRepository {
@@ -37,6 +38,8 @@ public final class SimulatedArtifacts implements ArtifactRepository {
     private volatile Releases releases;
     private volatile Releases bundled;
     private final Map<Path, CachedFile> fetched = new ConcurrentHashMap<>();
+    private final Map<String, String> published = new ConcurrentHashMap<>();
+    private final Map<String, String> derived = new ConcurrentHashMap<>();
 
     public SimulatedArtifacts(SimulatedWorld world, Path folder, Releases releases) {
         this.world = world;
@@ -63,6 +66,21 @@ public final class SimulatedArtifacts implements ArtifactRepository {
     /** Returns the simulated size of a file in bytes. */
     public Optional<Long> size(Path file) {
         return Optional.ofNullable(fetched.get(file)).map(CachedFile::size);
+    }
+
+    /** Serves the given content at a file's URL instead of a placeholder. A cached copy is unaffected. */
+    public void publish(ReleaseFile download, String content) {
+        published.put(download.url(), content);
+    }
+
+    @Override
+    public Optional<String> findDerived(String key) {
+        return Optional.ofNullable(derived.get(key));
+    }
+
+    @Override
+    public void storeDerived(String key, Supplier<String> text) {
+        derived.put(key, text.get());
     }
 
     @Override
@@ -115,8 +133,9 @@ public final class SimulatedArtifacts implements ArtifactRepository {
         return isSmall(download) ? SMALL_FILE_BYTES : LARGE_FILE_BYTES;
     }
 
-    private static byte[] content(ReleaseFile download) {
-        return SimulatedManifests.forUrl(download.url())
+    private byte[] content(ReleaseFile download) {
+        return Optional.ofNullable(published.get(download.url()))
+                .or(() -> SimulatedManifests.forUrl(download.url()))
                 .orElse(download.name() + "\n")
                 .getBytes(StandardCharsets.UTF_8);
     }

@@ -111,12 +111,12 @@ public final class SimulatedCluster {
         return objectStore.age(ref, now);
     }
 
-    String caHash() {
+    public String caHash() {
         return CA_HASH;
     }
 
     /** Returns the server token in its full form, {@code K10<CA hash>::server:<password>}. */
-    String token() {
+    public String token() {
         return "K10" + CA_HASH + "::server:practice";
     }
 
@@ -210,6 +210,11 @@ public final class SimulatedCluster {
             kubeVip.reset();
             certificateSans.clear();
         }
+    }
+
+    /** Replaces the annotations that k3s publishes on a Node. */
+    public void setNodeAnnotations(String node, Map<String, String> annotations) {
+        nodeObjects.setAnnotations(node, annotations);
     }
 
     SimulatedNodeObjects nodeObjects() {

@@ -50,11 +50,7 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
                         cluster.objects().values().stream()
                                 .filter(manifest -> manifest.ref().kind().equals(kind))
                                 .map(existing -> withStatus(existing, cluster, now)),
-                        kind.equals("Pod")
-                                ? Stream.concat(
-                                        SimulatedRegistry.findWaitingPod(cluster, now).stream(),
-                                        cluster.pods().all(now).stream())
-                                : Stream.empty())
+                        derivedObjects(kind, cluster, now))
                 .filter(object -> object.ref().apiVersion().equals(apiVersion))
                 .filter(object ->
                         namespace.isEmpty() || object.ref().namespace().equals(namespace))
@@ -143,8 +139,23 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
         });
     }
 
+    /** Returns the objects that follow from the state of the nodes instead of being stored. */
+    private static Stream<LiveObject> derivedObjects(String kind, SimulatedCluster cluster, Instant now) {
+        return switch (kind) {
+            case "Pod" ->
+                Stream.concat(
+                        SimulatedRegistry.findWaitingPod(cluster, now).stream(), cluster.pods().all(now).stream());
+            case "Node" -> cluster.nodeObjects().all(now).stream();
+            default -> Stream.empty();
+        };
+    }
+
+    /** Adds the status that the controllers compute. An object that was stored with a status is returned as stored. */
     private static LiveObject withStatus(KubernetesManifest manifest, SimulatedCluster cluster, Instant now) {
         LiveObject object = withMetadata(manifest, cluster, now);
+        if (object.content().containsKey("status")) {
+            return new LiveObject(manifest.ref(), YamlDocuments.mutableContent(manifest));
+        }
         Map<String, Object> content = new LinkedHashMap<>(object.content());
         SimulatedControllers.status(object, cluster, now).ifPresent(status -> {
             Map<String, Object> observed = new LinkedHashMap<>(status);
@@ -161,7 +172,7 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
         Map<String, Object> metadata = YamlDocuments.mappingAt(content, "metadata");
         metadata.putIfAbsent("uid", manifest.ref() + " " + life.created());
         metadata.put("generation", life.generation());
-        metadata.put("resourceVersion", String.valueOf(life.changed().toEpochMilli()));
+        metadata.putIfAbsent("resourceVersion", String.valueOf(life.changed().toEpochMilli()));
         metadata.put("creationTimestamp", life.created().toString());
         return new LiveObject(manifest.ref(), content);
     }

@@ -101,7 +101,7 @@ public final class SimulatedK3sService {
      * Simulates {@code systemctl disable} and a drop-in with Restart=no: the service keeps running but stays stopped
      * once it exits.
      */
-    void disableAutoRestart() {
+    public void disableAutoRestart() {
         enabled = false;
         autoRestart = false;
     }
@@ -110,7 +110,7 @@ public final class SimulatedK3sService {
         autoRestart = true;
     }
 
-    void stop() {
+    public void stop() {
         phase = Phase.STOPPED;
     }
 

@@ -49,7 +49,7 @@ public final class SimulatedNode {
      * @param mode the octal permissions, such as {@code 0600}
      */
     public record FileContent(Secret bytes, String mode) {
-        String text() {
+        public String text() {
             return bytes.revealText();
         }
     }
@@ -118,16 +118,16 @@ public final class SimulatedNode {
         hasK3sData = present;
     }
 
-    void delete(String path) {
+    public void delete(String path) {
         files.remove(path);
     }
 
     /** Returns the images that containerd has. */
-    Set<String> images() {
+    public Set<String> images() {
         return images;
     }
 
-    Optional<FileContent> file(String path) {
+    public Optional<FileContent> file(String path) {
         return Optional.ofNullable(files.get(path));
     }
 

@@ -7,6 +7,7 @@ import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.manifest.YamlDocuments;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Set;
 final class SimulatedNodeObjects {
     private final SimulatedCluster cluster;
     private final Set<String> cordoned = new HashSet<>();
+    private final Map<String, Map<String, String>> replacedAnnotations = new HashMap<>();
 
     SimulatedNodeObjects(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -31,6 +33,10 @@ final class SimulatedNodeObjects {
                 .filter(node -> node.name().equals(name))
                 .findFirst()
                 .map(this::toLiveObject);
+    }
+
+    List<LiveObject> all(Instant now) {
+        return cluster.nodes(now).stream().map(this::toLiveObject).toList();
     }
 
     boolean isSchedulable(String name) {
@@ -65,6 +71,7 @@ final class SimulatedNodeObjects {
     }
 
     void removeState(String name) {
+        replacedAnnotations.remove(name);
         cordoned.remove(name);
         cluster.objectStore().delete(passwordSecret(name));
     }
@@ -85,20 +92,22 @@ final class SimulatedNodeObjects {
                         "kind",
                         "Node",
                         "metadata",
-                        Map.of(
-                                "name",
-                                node.name(),
-                                "labels",
-                                node.labels(),
-                                "annotations",
-                                cluster.findMember(node.name())
-                                        .map(member -> Map.of(
-                                                "k3s.io/node-args",
-                                                member.service().nodeArgsAnnotation()))
-                                        .orElse(Map.of())),
+                        Map.of("name", node.name(), "labels", node.labels(), "annotations", annotations(node.name())),
                         "spec",
                         Map.of("unschedulable", !isSchedulable(node.name())),
                         "status",
                         Map.of("conditions", conditions)));
+    }
+
+    void setAnnotations(String name, Map<String, String> annotations) {
+        replacedAnnotations.put(name, Map.copyOf(annotations));
+    }
+
+    private Map<String, String> annotations(String name) {
+        return Optional.ofNullable(replacedAnnotations.get(name))
+                .or(() -> cluster.findMember(name)
+                        .map(member ->
+                                Map.of("k3s.io/node-args", member.service().nodeArgsAnnotation())))
+                .orElse(Map.of());
     }
 }

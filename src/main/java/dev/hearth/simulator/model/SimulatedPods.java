@@ -119,6 +119,7 @@ final class SimulatedPods {
     }
 
     void delete(ObjectRef pod, Instant now) {
+        cluster.objectStore().delete(pod);
         placements
                 .keySet()
                 .removeIf(workload -> workload.namespace().equals(pod.namespace())
