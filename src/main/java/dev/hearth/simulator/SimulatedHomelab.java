@@ -276,7 +276,7 @@ public final class SimulatedHomelab {
 
     /** Returns the SSH setup of a workstation that has the nodes in its SSH configuration and a key in its agent. */
     public LocalSshSettings ssh() {
-        return new SimulatedSshConfig(world);
+        return new SimulatedSshConfig(world, USER);
     }
 
     public DnsApiFactory dns() {

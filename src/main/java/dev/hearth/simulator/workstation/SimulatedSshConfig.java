@@ -12,8 +12,10 @@ import java.util.Optional;
  */
 public final class SimulatedSshConfig implements LocalSshSettings {
     private final SimulatedWorld world;
+    private final String user;
 
-    public SimulatedSshConfig(SimulatedWorld world) {
+    public SimulatedSshConfig(SimulatedWorld world, String user) {
+        this.user = user;
         this.world = world;
     }
 
@@ -21,7 +23,7 @@ public final class SimulatedSshConfig implements LocalSshSettings {
     public ConfiguredHosts readConfig() {
         return new ConfiguredHosts(
                 world.nodes().stream()
-                        .map(node -> new SshHost(node.name(), node.address().toString(), "admin", "", "", "", false))
+                        .map(node -> new SshHost(node.name(), node.address().toString(), user, "", "", "", false))
                         .toList(),
                 List.of());
     }
