@@ -10,16 +10,18 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteHost;
-import java.lang.reflect.Proxy;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.RecordingHosts;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NodeClientTest {
-    private static Problem problemFor(String stderr) {
-        RemoteHost host = (RemoteHost) Proxy.newProxyInstance(
-                NodeClientTest.class.getClassLoader(),
-                new Class<?>[] {RemoteHost.class},
-                (proxy, method, arguments) -> new CommandResult(1, "", stderr));
+    private static Problem problemFor(String stderr) throws Exception {
+        RecordingHosts hosts = StepFixture.withEmptyNodes().hosts;
+        hosts.stub("write-file", new CommandResult(1, "", stderr));
+        RemoteHost host =
+                hosts.connect(ClusterSpecs.servers(2).nodes().getLast().access());
         return assertThrows(
                         ProblemException.class,
                         () -> new NodeClient("node2", host).writeFile("/etc/x", "0600", Secret.of("a")))
@@ -27,7 +29,7 @@ class NodeClientTest {
     }
 
     @Test
-    void reportsFullDiskWithNodeAndStderr() {
+    void reportsFullDiskWithNodeAndStderr() throws Exception {
         Problem full = problemFor("cat: write error: No space left on device\n");
         assertEquals(ProblemCode.NODE_DISK_FULL, full.code());
         assertEquals(Map.of("host", "node2", "command", "write-file"), full.args());
@@ -35,7 +37,7 @@ class NodeClientTest {
     }
 
     @Test
-    void reportsOtherFailuresWithExitCode() {
+    void reportsOtherFailuresWithExitCode() throws Exception {
         Problem failed = problemFor("mv: cannot move\n");
         assertEquals(ProblemCode.COMMAND_FAILED, failed.code());
         assertEquals("1", failed.args().get("code"));

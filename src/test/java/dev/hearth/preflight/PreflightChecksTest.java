@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.preflight;
 
-import static dev.hearth.provision.context.FakePorts.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,19 +11,20 @@ import dev.hearth.domain.cluster.DraftFixtures;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.node.NodeFacts;
-import dev.hearth.port.CommandResult;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.LocalNetwork.TcpProbeResult;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
-import dev.hearth.port.RemoteHost;
-import dev.hearth.port.RemoteHosts;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.ForwardingLocalNetwork;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -205,7 +205,7 @@ class PreflightChecksTest {
                         && new Report(Instant.EPOCH, List.of(found))
                                 .unresolved(known)
                                 .isEmpty(),
-                "a machine that the user calls theirs stops nothing");
+                "a device that the user marked as known does not block the build");
     }
 
     @ParameterizedTest
@@ -289,10 +289,13 @@ class PreflightChecksTest {
             })
     void requiresDirectAccessFromWorkstationToApiPort(
             TcpProbeResult.State state, String secondNodeLine, @Nullable String found) throws Exception {
-        LocalNetwork network = port(
-                LocalNetwork.class,
-                (name, arguments) ->
-                        new TcpProbeResult(arguments[1].equals(6443) ? state : TcpProbeResult.State.REFUSED, null));
+        LocalNetwork network = new ForwardingLocalNetwork(
+                StepFixture.withEmptyNodes().homelab().network()) {
+            @Override
+            public TcpProbeResult probeTcp(Ipv4 address, int port, Duration timeout) throws InterruptedException {
+                return port == 6443 ? new TcpProbeResult(state, null) : super.probeTcp(address, port, timeout);
+            }
+        };
         Optional<Finding> blocked = new WorkstationReachabilityCheck(network).check(surveyedNodes(secondNodeLine));
         assertEquals(Optional.ofNullable(found), blocked.map(Finding::found));
         assertTrue(blocked.stream().allMatch(finding -> finding.status() == Status.SHOULD_FIX), blocked::toString);
@@ -358,11 +361,11 @@ class PreflightChecksTest {
 
     @Test
     void reportsOnlyReadOnlyFileSystemWhenTempFileFails() throws Exception {
-        CommandResult survey = new CommandResult(0, "survey=1\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n", "");
-        RemoteHosts hosts =
-                port(RemoteHosts.class, (name, arguments) -> port(RemoteHost.class, (command, any) -> survey));
-        Report report = new SshPreflight(hosts, port(LocalNetwork.class, (name, arguments) -> null), Instant::now)
-                .inspect(spec());
+        StepFixture fixture = StepFixture.withEmptyNodes();
+        fixture.hosts.stub("survey", "survey=1\nshell.tmp=no\nos.readonly=/tmp\nend=ok\n");
+
+        Report report = new SshPreflight(fixture.hosts, fixture.homelab().network(), fixture::now)
+                .inspect(ClusterSpecs.servers(3));
         assertEquals(
                 List.of("node1/os.rofs", "node2/os.rofs", "node3/os.rofs"),
                 report.unresolved(PreflightDecisions.NONE).stream()

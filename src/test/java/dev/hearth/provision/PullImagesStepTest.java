@@ -1,34 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision;
 
-import static dev.hearth.provision.context.FakePorts.port;
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.CommandResult;
-import dev.hearth.port.RemoteCommand;
-import dev.hearth.port.RemoteHost;
-import dev.hearth.port.RemoteHosts;
-import dev.hearth.provision.context.FakeCluster;
+import dev.hearth.provision.component.ImageSource;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.step.StepIds;
-import java.nio.file.Files;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,47 +36,21 @@ class PullImagesStepTest {
     @TempDir
     Path folder;
 
-    private final FakeCluster cluster = new FakeCluster();
-    private final Set<String> onNode = new TreeSet<>();
-    private final List<String> commands = new ArrayList<>();
-    private String failingImage = "";
+    private StepFixture cluster;
+    private Set<String> onNode;
     private PullImagesStep step;
 
     @BeforeEach
     void setUp() throws Exception {
-        Path file = Files.writeString(folder.resolve("metallb.yaml"), SPEAKER);
+        cluster = StepFixture.withVip(folder, 1);
+        onNode = cluster.node("node1").images();
         ReleaseFile download = new ReleaseFile("metallb", "https://example.com/metallb.yaml", null, null);
-        RemoteHost host = port(RemoteHost.class, (name, arguments) -> respond((RemoteCommand) arguments[0]));
-        ArtifactRepository artifacts = port(
-                ArtifactRepository.class,
-                (name, arguments) -> Optional.of(
-                        new ArtifactRepository.CachedFile(file, "ab", 1, ArtifactRepository.ChecksumSource.PINNED)));
-        ClusterSpec spec = FakeCluster.spec(ClusterDraft.Recovery.empty());
-        StepPorts ports = new StepPorts(
-                port(RemoteHosts.class, (name, arguments) -> host),
-                cluster.ports().apis(),
-                artifacts,
-                cluster.ports().network(),
-                cluster.ports().kubeconfigs(),
-                folder);
+        cluster.homelab().artifacts().publish(download, SPEAKER);
+        cluster.homelab().artifacts().fetch(download, (done, total) -> {});
+        ClusterSpec spec = ClusterSpecs.servers(1);
+        StepPorts ports = cluster.ports();
         step = new PullImagesStep(
-                spec,
-                spec.firstServer(),
-                StepIds.READY,
-                List.of(new PullImagesStep.ImageSource(download, "metallb-system")),
-                ports);
-    }
-
-    private CommandResult respond(RemoteCommand command) {
-        commands.add(command.name());
-        String image = command.arguments().getLast();
-        if (command.name().equals("pull-image")) {
-            if (image.equals(failingImage)) {
-                return new CommandResult(1, "", "429 Too Many Requests");
-            }
-            onNode.add(image);
-        }
-        return new CommandResult(0, String.join("\n", onNode), "");
+                spec, spec.firstServer(), StepIds.READY, List.of(new ImageSource(download, "metallb-system")), ports);
     }
 
     @Test
@@ -96,24 +62,20 @@ class PullImagesStepTest {
                 needed.changes());
         step.apply(cluster);
         assertEquals(Set.of("quay.io/frr:2", "quay.io/metallb/speaker:1"), onNode);
-        assertEquals(
-                "2 images",
-                assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster))
-                        .evidence());
+        assertEquals("2 images", evidenceOf(step.probe(cluster)));
     }
 
     @Test
     void skipsInstalledComponent() throws Exception {
         ObjectRef speaker = new ObjectRef("apps/v1", "DaemonSet", "metallb-system", "speaker");
-        cluster.objects.put(
-                speaker, new LiveObject(speaker, YamlDocuments.parse(SPEAKER).getFirst()));
+        cluster.put(speaker, YamlDocuments.parse(SPEAKER).getFirst());
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
-        assertEquals(List.of(), commands, "its owner may have another version by now");
+        assertEquals(List.of(), cluster.hosts.commands, "the user may have changed its version");
     }
 
     @Test
     void logsFailedPullWithoutFailing() throws Exception {
-        failingImage = "quay.io/frr:2";
+        cluster.hosts.stub("pull-image quay.io/frr:2", new CommandResult(1, "", "429 Too Many Requests"));
         step.apply(cluster);
         assertEquals(Set.of("quay.io/metallb/speaker:1"), onNode);
         assertTrue(

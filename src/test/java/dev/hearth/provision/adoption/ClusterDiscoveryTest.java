@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.adoption;
 
-import static dev.hearth.provision.context.FakePorts.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,26 +12,24 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.manifest.KubeVipManifests;
+import dev.hearth.manifest.KubeVipSettings;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.port.CommandResult;
-import dev.hearth.port.KubernetesApi;
-import dev.hearth.port.KubernetesApiFactory;
-import dev.hearth.port.RemoteCommand;
-import dev.hearth.port.RemoteHost;
-import dev.hearth.port.RemoteHosts;
-import dev.hearth.provision.context.FakeCluster;
+import dev.hearth.node.K3sPaths;
 import dev.hearth.simulator.SimulatorFixtures;
-import java.util.ArrayList;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,24 +37,27 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The responses come from a cluster that was set up manually on real nodes, with kube-vip's upstream manifests. */
 class ClusterDiscoveryTest {
     private static final Set<String> READ_ONLY_COMMANDS = Set.of("survey", "read-file");
-    private final FakeCluster cluster = new FakeCluster();
-    private final List<KubernetesNode> nodes = new ArrayList<>();
-    private final List<String> commands = new ArrayList<>();
+    private static final String HEARTH_ARGUMENTS =
+            "[\"server\",\"--etcd-arg\",\"heartbeat-interval=100\",\"--etcd-arg\",\"election-timeout=1000\",\"--tls-san\",\"192.168.5.200\",\"--tls-san\",\"192.168.5.11\"]";
+
+    private final StepFixture cluster = StepFixture.withServers(2);
+
     private String marker = "";
-    private String unreachableAddress = "";
-    private String kubeconfig = "kind: Config";
 
     ClusterDiscoveryTest() {
-        addNode("node2", "192.168.5.12", true);
-        addNode("node1", "192.168.5.11", true);
-        addNode("worker", "192.168.5.20", false);
+        cluster.joinAgent("node3");
+        cluster.installKubeVip(ClusterSpecs.VIP);
+        cluster.apis.reportNodes(List::reversed);
+        setServerArguments(
+                "[\"server\",\"--cluster-init\",\"true\",\"--token\",\"canary\",\"--disable\",\"servicelb\",\"--disable\",\"traefik\",\"--cluster-cidr\",\"10.9.0.0/16\"]");
+        cluster.setNodeAnnotations("node3", Map.of());
         put("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: kube-vip-ds-x, namespace: kube-system}
                 spec: {containers: [{name: kube-vip, image: "ghcr.io/kube-vip/kube-vip:v1.2.3", env: [{name: port, value: "6443"}, {name: address, value: 192.168.5.200}]}]}
                 """);
-        addWorkload("DaemonSet", "kube-system", "kube-vip-ds", "ghcr.io/kube-vip/kube-vip:v1.2.3");
+
         addWorkload("Deployment", "kube-system", "coredns", "rancher/mirrored-coredns-coredns:1.14.1");
         addWorkload("Deployment", "media", "jellyfin", "jellyfin/jellyfin:10.11");
     }
@@ -69,17 +69,17 @@ class ClusterDiscoveryTest {
         ClusterSpec spec = Objects.requireNonNull(
                 ClusterDraftValidator.validate(found.draft()).spec());
         assertEquals(
-                List.of("node1", "node2", "worker"),
+                List.of("node1", "node2", "node3"),
                 spec.nodes().stream().map(NodeSpec::name).toList(),
                 "servers first");
         assertTrue(spec.nodes().stream().allMatch(NodeSpec::adopted));
         assertEquals(
-                List.of("worker"), spec.agents().stream().map(NodeSpec::name).toList());
+                List.of("node3"), spec.agents().stream().map(NodeSpec::name).toList());
         assertEquals("192.168.5.200", spec.addresses().vip().toString());
         assertEquals("192.168.5.1", String.valueOf(spec.addresses().lan().gateway()));
         assertEquals(null, spec.platform());
         assertFalse(spec.addresses().pool().contains(spec.addresses().vip()));
-        assertEquals(READ_ONLY_COMMANDS, commands.stream().collect(Collectors.toSet()), "nothing was changed");
+        assertEquals(READ_ONLY_COMMANDS, Set.copyOf(cluster.hosts.commandNames()), "nothing was changed");
     }
 
     /** The queried server has Hearth's marker, but Hearth did not set up the others. */
@@ -87,7 +87,7 @@ class ClusterDiscoveryTest {
     void doesNotClaimClusterFromOneMarkedServer() throws Exception {
         marker = "old.config=home\n";
         assertFalse(discover().isCreatedByHearth());
-        cluster.objects.replaceAll((ref, existing) -> ref.kind().equals("Node") ? withHearthFlags(existing) : existing);
+        setServerArguments(HEARTH_ARGUMENTS);
         assertTrue(discover().isCreatedByHearth());
         marker = "old.config=flat\n";
         assertFalse(discover().isCreatedByHearth());
@@ -96,18 +96,8 @@ class ClusterDiscoveryTest {
                 discover().problems().stream().map(Problem::code).toList());
     }
 
-    private static LiveObject withHearthFlags(LiveObject node) {
-        return new LiveObject(
-                node.ref(),
-                Map.of(
-                        "metadata",
-                        Map.of(
-                                "name",
-                                node.ref().name(),
-                                "annotations",
-                                Map.of(
-                                        "k3s.io/node-args",
-                                        "[\"server\",\"--etcd-arg\",\"heartbeat-interval=100\",\"--etcd-arg\",\"election-timeout=1000\",\"--tls-san\",\"192.168.5.200\",\"--tls-san\",\"192.168.5.11\"]"))));
+    private void setServerArguments(String json) {
+        Stream.of("node1", "node2").forEach(node -> cluster.setNodeAnnotations(node, Map.of("k3s.io/node-args", json)));
     }
 
     @Test
@@ -140,8 +130,14 @@ class ClusterDiscoveryTest {
 
     @Test
     void reportsProblemsThatPreventJoining() throws Exception {
-        nodes.replaceAll(node -> new KubernetesNode(
-                node.name(), Map.of("Ready", "True"), node.internalIps(), "v1.30.1+k3s1", node.labels()));
+        cluster.apis.reportNodes(nodes -> nodes.stream()
+                .map(node -> new KubernetesNode(
+                        node.name(),
+                        Map.of("Ready", "True"),
+                        node.internalIps(),
+                        "v1.30.1+k3s1",
+                        Map.of("node-role.kubernetes.io/control-plane", "true")))
+                .toList());
         assertEquals(
                 List.of(ProblemCode.ADOPT_NO_ETCD, ProblemCode.ADOPTED_OTHER_VERSION),
                 discover().problems().stream().map(Problem::code).toList());
@@ -169,27 +165,24 @@ class ClusterDiscoveryTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "k3s.io/node-args | ['agent','--server','https://192.168.5.12:6443'] | 192.168.5.12 | a server's",
-                "k3s.io/node-env | {'K3S_TOKEN':'********','K3S_URL':'https://192.168.5.12:6443'} | 192.168.5.12 | as the installer keeps it",
-                "k3s.io/node-args | ['agent','--server=https://192.168.5.9:6443/'] | 192.168.5.9 | another load balancer's",
-                "k3s.io/node-args | ['agent','--server','https://192.168.5.66:6443'] | 192.168.5.11 | one that answers no more",
-                "k3s.io/node-args | ['agent','--server','https://100.64.0.7:6443'] | 192.168.5.11 | one elsewhere",
-                "k3s.io/node-args | ['agent','--server','https://k3s.lan:6443'] | 192.168.5.11 | a name",
+                "k3s.io/node-args | ['agent','--server','https://192.168.5.12:6443'] | 192.168.5.12 | a server address",
+                "k3s.io/node-env | {'K3S_TOKEN':'********','K3S_URL':'https://192.168.5.12:6443'} | 192.168.5.12 | set by the install script",
+                "k3s.io/node-args | ['agent','--server=https://192.168.5.9:6443/'] | 192.168.5.9 | another load balancer",
+                "k3s.io/node-args | ['agent','--server','https://192.168.5.66:6443'] | 192.168.5.11 | an unreachable address",
+                "k3s.io/node-args | ['agent','--server','https://100.64.0.7:6443'] | 192.168.5.11 | outside the subnet",
+                "k3s.io/node-args | ['agent','--server','https://k3s.lan:6443'] | 192.168.5.11 | a host name",
             })
     void usesAddressThroughWhichNodesJoined(String annotation, String value, String expected, String description)
             throws Exception {
         removeKubeVip();
-        unreachableAddress = "192.168.5.66";
-        cluster.put(YamlDocuments.toManifest(new HashMap<>(Map.of(
-                "apiVersion",
-                "v1",
-                "kind",
-                "Node",
-                "metadata",
-                Map.of("name", "worker", "annotations", Map.of(annotation, value.replace('\'', '"')))))));
+        startOtherLoadBalancer("192.168.5.9");
+        cluster.setNodeAnnotations("node3", Map.of(annotation, value.replace('\'', '"')));
         AdoptionResult found = discover();
         assertEquals(expected, found.draft().network().vip(), description);
-        assertEquals(expected.equals("192.168.5.9"), found.problems().isEmpty(), "what is no server's own is shared");
+        assertEquals(
+                expected.equals("192.168.5.9"),
+                found.problems().isEmpty(),
+                "an IP address that belongs to no server is a VIP");
     }
 
     /** The plan must keep the missing VIP, so that a repair can restore it. */
@@ -197,20 +190,31 @@ class ClusterDiscoveryTest {
     void keepsPlannedVipWhenOwnClusterLostKubeVip() throws Exception {
         removeKubeVip();
         marker = "old.config=home\n";
-        cluster.objects.replaceAll((ref, existing) -> ref.kind().equals("Node") ? withHearthFlags(existing) : existing);
+        setServerArguments(HEARTH_ARGUMENTS);
         AdoptionResult found = discover();
         assertTrue(found.isCreatedByHearth());
         assertEquals("192.168.5.200", found.draft().network().vip());
         assertEquals(List.of(), found.problems());
     }
 
+    /** Serves the API at an address from an image that Hearth does not recognize. */
+    private void startOtherLoadBalancer(String address) {
+        KubeVipManifests.manifests(
+                        Ipv4.of(address),
+                        null,
+                        new Releases.KubeVip("v1", "example.com/balancer:v1"),
+                        KubeVipSettings.DEFAULT)
+                .forEach(cluster::put);
+    }
+
     private void removeKubeVip() {
-        cluster.objects.keySet().removeIf(ref -> ref.kind().equals("Pod"));
+        cluster.refs("Pod").forEach(cluster::remove);
+        cluster.refs("DaemonSet").forEach(cluster::remove);
     }
 
     @Test
     void rejectsAgentAsEntryServer() {
-        kubeconfig = "";
+        cluster.node("node1").delete(K3sPaths.KUBECONFIG);
         ProblemException thrown = assertThrows(ProblemException.class, this::discover);
         assertEquals(ProblemCode.ADOPT_NO_SERVER, thrown.problem().code());
         assertEquals("192.168.5.11", thrown.problem().args().get("host"));
@@ -219,33 +223,20 @@ class ClusterDiscoveryTest {
     private AdoptionResult discover() throws ProblemException, InterruptedException {
         ClusterDraft start = ClusterDraft.empty()
                 .withName("home")
-                .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""))
+                .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "password", ""))
                 .withNodes(
                         List.of(new ClusterDraft.Node("server", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())));
-        RemoteHosts hosts = port(
-                RemoteHosts.class,
-                (name, arguments) ->
-                        port(RemoteHost.class, (call, callArguments) -> respond((RemoteCommand) callArguments[0])));
-        KubernetesApiFactory apis = port(
-                KubernetesApiFactory.class,
-                (name, arguments) -> port(KubernetesApi.class, (call, callArguments) -> switch (call) {
-                    case "nodes" -> nodes;
-                    case "version" -> {
-                        if (unreachableAddress.equals(arguments[0])) {
-                            throw Problem.blocking(ProblemCode.API_UNREACHABLE, Map.of("address", unreachableAddress))
-                                    .asException();
-                        }
-                        yield "v1.36.3+k3s1";
-                    }
-                    default -> cluster;
-                }));
+        cluster.hosts.stub("survey", survey());
         return ClusterDiscovery.discover(
-                start, ClusterDraftValidator.parseEntryNode(start), SimulatorFixtures.RELEASES.k3s(), hosts, apis);
+                start,
+                ClusterDraftValidator.parseEntryNode(start),
+                SimulatorFixtures.RELEASES.k3s(),
+                cluster.hosts,
+                cluster.apis);
     }
 
-    private CommandResult respond(RemoteCommand command) {
-        commands.add(command.name());
-        return new CommandResult(0, command.name().equals("read-file") ? kubeconfig : """
+    private String survey() {
+        return """
                 survey=1
                 os.machine=x86_64
                 net.address=eth0 192.168.5.11/24 static
@@ -254,23 +245,7 @@ class ClusterDiscoveryTest {
                 net.nameserver=192.168.5.1
                 net.nameserver=127.0.0.53
                 old.k3s=v1.36.3+k3s1
-                """ + marker + "end=ok\n", "");
-    }
-
-    private void addNode(String name, String address, boolean server) {
-        nodes.add(new KubernetesNode(
-                name,
-                server ? Map.of("Ready", "True", "EtcdIsVoter", "True") : Map.of("Ready", "True"),
-                List.of(address),
-                "v1.36.3+k3s1",
-                server ? Map.of("node-role.kubernetes.io/control-plane", "true") : Map.of()));
-        if (server) {
-            put("""
-                    apiVersion: v1
-                    kind: Node
-                    metadata: {name: %s, annotations: {k3s.io/node-args: '["server","--cluster-init","true","--token","canary","--disable","servicelb","--disable","traefik","--cluster-cidr","10.9.0.0/16"]'}}
-                    """.formatted(name));
-        }
+                """ + marker + "end=ok\n";
     }
 
     private void addWorkload(String kind, String namespace, String name, String image) {

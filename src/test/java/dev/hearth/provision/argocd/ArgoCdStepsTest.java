@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -23,11 +25,13 @@ import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.step.PlatformStepIds;
+import dev.hearth.simulator.fixture.ClusterSpecs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,33 +39,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ArgoCdStepsTest {
-    private static final String FILE = GitOpsLayout.path("traefik", FakeArgoCdEnvironment.TRAEFIK.ref());
+    private static final String FILE = GitOpsLayout.path("traefik", ArgoCdFixture.TRAEFIK.ref());
     private static final String SYNCED =
             "{sync: {status: Synced}, health: {status: Healthy}, resources: [{kind: ConfigMap, name: settings, status: Synced}]}\n";
 
     @TempDir
     Path folder;
 
-    private FakeArgoCdEnvironment fake;
+    private ArgoCdFixture fixture;
 
     @BeforeEach
     void setUp() {
-        fake = new FakeArgoCdEnvironment(folder);
-        fake.put(FakeArgoCdEnvironment.TRAEFIK);
+        fixture = new ArgoCdFixture(folder);
+        fixture.put(ArgoCdFixture.TRAEFIK);
     }
 
     // desktop/repository
 
     @Test
     void writesTreeOnceToEmptyRepository() throws Exception {
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
         assertEquals(
                 List.of(".hearth", "README.md", "apps/manifests/root.yaml", "apps/manifests/traefik.yaml", FILE),
                 List.copyOf(mainBranch().keySet()));
-        assertEquals(FakeArgoCdEnvironment.TRAEFIK.yaml(), mainBranch().get(FILE));
-        fake.actions.clear();
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
-        assertEquals(List.of(), fake.actions);
+        assertEquals(ArgoCdFixture.TRAEFIK.yaml(), mainBranch().get(FILE));
+        fixture.events.clear();
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
+        assertEquals(List.of(), fixture.events);
     }
 
     @Test
@@ -69,8 +73,8 @@ class ArgoCdStepsTest {
         KubernetesManifest namespace = YamlDocuments.toManifest(
                 YamlDocuments.parse("apiVersion: v1\nkind: Namespace\nmetadata: {name: traefik}\n")
                         .getFirst());
-        fake.certManagerManifests = List.of(namespace);
-        GitOpsLayout tree = fake.treeBuilder().build(fake);
+        fixture.certManagerManifests = List.of(namespace);
+        GitOpsLayout tree = fixture.treeBuilder().build(fixture);
         assertEquals(
                 List.of("traefik"),
                 tree.components().stream()
@@ -81,14 +85,14 @@ class ArgoCdStepsTest {
 
     @Test
     void keepsUserChangesAndDeletions() throws Exception {
-        fake.run(repositoryStep());
-        mainBranch().put(FILE, "theirs\n");
-        mainBranch().remove("README.md");
-        fake.actions.clear();
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
-        assertEquals(List.of(), fake.actions);
-        fake.traefikManifest = ArgoCdManifests.configMap(FakeArgoCdEnvironment.TRAEFIK.ref(), Map.of("a", "new"));
-        ProbeResult.Satisfied kept = assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
+        fixture.run(repositoryStep());
+        fixture.pushAsUser(Map.of(FILE, "theirs\n"));
+        fixture.deleteAsUser("README.md");
+        fixture.events.clear();
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
+        assertEquals(List.of(), fixture.events);
+        fixture.traefikManifest = ArgoCdManifests.configMap(ArgoCdFixture.TRAEFIK.ref(), Map.of("a", "new"));
+        ProbeResult.Satisfied kept = assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
         assertEquals("theirs\n", mainBranch().get(FILE));
         assertFalse(mainBranch().containsKey("README.md"));
         assertFalse(kept.evidence().isEmpty());
@@ -96,13 +100,13 @@ class ArgoCdStepsTest {
 
     @Test
     void writesUpdatedManifests() throws Exception {
-        fake.run(repositoryStep());
-        fake.traefikManifest = ArgoCdManifests.configMap(FakeArgoCdEnvironment.TRAEFIK.ref(), Map.of("a", "new"));
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
-        assertEquals(fake.traefikManifest.yaml(), mainBranch().get(FILE));
-        fake.traefikManifest =
+        fixture.run(repositoryStep());
+        fixture.traefikManifest = ArgoCdManifests.configMap(ArgoCdFixture.TRAEFIK.ref(), Map.of("a", "new"));
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
+        assertEquals(fixture.traefikManifest.yaml(), mainBranch().get(FILE));
+        fixture.traefikManifest =
                 ArgoCdManifests.configMap(new ObjectRef("v1", "ConfigMap", "traefik", "other"), Map.of());
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
         assertFalse(mainBranch().containsKey(FILE));
     }
 
@@ -110,8 +114,8 @@ class ArgoCdStepsTest {
     void neverOverwritesUnrelatedFiles() throws Exception {
         Map<String, String> userFiles = Map.of(
                 "kustomization.yaml", "theirs\n", "apps/manifests/old.yaml", "old\n", "apps/traefik/old.yaml", "old\n");
-        fake.branches.put("main", new TreeMap<>(userFiles));
-        Problem problem = assertThrows(ProblemException.class, () -> fake.run(repositoryStep()))
+        fixture.pushAsUser(userFiles);
+        Problem problem = assertThrows(ProblemException.class, () -> fixture.run(repositoryStep()))
                 .problem();
         assertEquals(ProblemCode.GIT_NOT_EMPTY, problem.code());
         assertEquals("hearth/home", problem.args().get("kept"));
@@ -124,134 +128,140 @@ class ArgoCdStepsTest {
                         "apps/manifests/traefik.yaml",
                         FILE,
                         "kustomization.yaml"),
-                List.copyOf(fake.branches.get("hearth/home").keySet()),
-                "Argo CD would bring the old ones");
-        fake.actions.clear();
+                List.copyOf(fixture.head("hearth/home").files().keySet()),
+                "Argo CD would deploy the old manifests");
+        fixture.events.clear();
         assertEquals(
                 ProblemCode.GIT_NOT_EMPTY,
-                assertInstanceOf(ProbeResult.Impossible.class, fake.run(repositoryStep()))
+                assertInstanceOf(ProbeResult.Impossible.class, fixture.run(repositoryStep()))
                         .problem()
                         .code());
-        assertEquals(List.of(), fake.actions);
-        fake.branches.put("main", new TreeMap<>(fake.branches.get("hearth/home")));
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()), "merged, it is ours too");
+        assertEquals(List.of(), fixture.events);
+        fixture.deleteAsUser("apps/manifests/old.yaml", "apps/traefik/old.yaml");
+        fixture.pushAsUser(fixture.head("hearth/home").files());
+        assertInstanceOf(
+                ProbeResult.Satisfied.class,
+                fixture.run(repositoryStep()),
+                "after the merge, Hearth manages the main branch");
     }
 
     @Test
     void neverOverwritesAnotherClustersBranch() throws Exception {
-        fake.run(repositoryStep());
-        mainBranch().put("apps/manifests/nextcloud.yaml", "home's own\n");
+        fixture.run(repositoryStep());
+        fixture.pushAsUser(Map.of("apps/manifests/nextcloud.yaml", "home's own\n"));
         Map<String, String> before = Map.copyOf(mainBranch());
-        fake.traefikManifest = ArgoCdManifests.configMap(FakeArgoCdEnvironment.TRAEFIK.ref(), Map.of("a", "of cabin"));
-        Problem problem = assertThrows(ProblemException.class, () -> fake.run(repositoryStep("cabin", "main")))
+        fixture.traefikManifest = ArgoCdManifests.configMap(ArgoCdFixture.TRAEFIK.ref(), Map.of("a", "of cabin"));
+        Problem problem = assertThrows(ProblemException.class, () -> fixture.run(repositoryStep("cabin", "main")))
                 .problem();
         assertEquals(ProblemCode.GIT_NOT_EMPTY, problem.code());
         assertEquals(
                 "home hearth/cabin",
                 problem.args().get("owner") + " " + problem.args().get("kept"));
         assertEquals(before, mainBranch());
-        Map<String, String> cabinBranch = fake.branches.get("hearth/cabin");
-        assertEquals(fake.traefikManifest.yaml(), cabinBranch.get(FILE));
-        assertFalse(cabinBranch.containsKey("apps/manifests/nextcloud.yaml"), "cabin's Argo CD would bring it");
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep("cabin", "hearth/cabin")));
+        Map<String, String> cabinBranch = fixture.head("hearth/cabin").files();
+        assertEquals(fixture.traefikManifest.yaml(), cabinBranch.get(FILE));
+        assertFalse(
+                cabinBranch.containsKey("apps/manifests/nextcloud.yaml"),
+                "the other cluster's Argo CD would deploy it");
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep("cabin", "hearth/cabin")));
 
         List<GitOpsRepository.TrackedObject> changed = List.of(new GitOpsRepository.TrackedObject(
-                "traefik", ArgoCdManifests.configMap(FakeArgoCdEnvironment.TRAEFIK.ref(), Map.of("a", "new"))));
+                "traefik", ArgoCdManifests.configMap(ArgoCdFixture.TRAEFIK.ref(), Map.of("a", "new"))));
         assertEquals(
                 List.of(GitOpsRepository.FileState.USER_MODIFIED),
-                List.copyOf(new ManagedGitOpsRepository(fake.repository(), "cabin")
+                List.copyOf(new ManagedGitOpsRepository(fixture.repository(), "cabin")
                         .statesForUpdate(changed)
                         .values()));
     }
 
     @Test
     void rejectsHearthBranchOfAnotherCluster() throws Exception {
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep("home", "hearth/cabin")));
-        fake.actions.clear();
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep("home", "hearth/cabin")));
+        fixture.events.clear();
         Problem problem = assertInstanceOf(
-                        ProbeResult.Impossible.class, fake.run(repositoryStep("cabin", "hearth/cabin")))
+                        ProbeResult.Impossible.class, fixture.run(repositoryStep("cabin", "hearth/cabin")))
                 .problem();
         assertEquals("GIT_NOT_EMPTY home", problem.code() + " " + problem.args().get("owner"));
-        assertEquals(List.of(), fake.actions);
+        assertEquals(List.of(), fixture.events);
     }
 
     /** Older releases wrote the index without the cluster name. */
     @Test
     void acceptsIndexWithoutClusterNameAndAddsItOnNextChange() throws Exception {
-        fake.run(repositoryStep());
+        fixture.run(repositoryStep());
         String indexWithName = mainBranch().get(".hearth");
-        mainBranch().put(".hearth", indexWithName.replace(GitOwnershipMarker.formatClusterLine("home"), ""));
-        fake.actions.clear();
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
-        assertEquals(List.of(), fake.actions);
-        fake.traefikManifest = ArgoCdManifests.configMap(FakeArgoCdEnvironment.TRAEFIK.ref(), Map.of("a", "new"));
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
-        assertEquals(java.util.Optional.of("home"), GitOwnershipMarker.findOwner(mainBranch()));
+        fixture.pushAsUser(Map.of(".hearth", indexWithName.replace(GitOwnershipMarker.formatClusterLine("home"), "")));
+        fixture.events.clear();
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
+        assertEquals(List.of(), fixture.events);
+        fixture.traefikManifest = ArgoCdManifests.configMap(ArgoCdFixture.TRAEFIK.ref(), Map.of("a", "new"));
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
+        assertEquals(Optional.of("home"), GitOwnershipMarker.findOwner(mainBranch()));
     }
 
     @Test
     void keepsStarterReadmeWithoutAsking() throws Exception {
-        fake.branches.put("main", new TreeMap<>(Map.of("README.md", "# home\n", "LICENSE", "MIT\n")));
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
+        fixture.pushAsUser(Map.of("README.md", "# home\n", "LICENSE", "MIT\n"));
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
         assertEquals("# home\n", mainBranch().get("README.md"));
     }
 
     @Test
-    void showsPublicKeyWhenAuthenticationFails() {
-        fake.gitFailure = java.util.Optional.of(
+    void showsPublicKeyWhenAuthenticationFails() throws Exception {
+        fixture.gitFailure = Optional.of(
                 Problem.blocking(ProblemCode.GIT_REFUSED, Map.of("host", "git.home", "url", "u", "credential", "k")));
         assertEquals(
-                "ssh-ed25519 AAAA hearth home",
-                assertThrows(ProblemException.class, () -> repositoryStep().probe(fake))
+                fixture.repository().open().publicKey().orElseThrow(),
+                assertThrows(ProblemException.class, () -> repositoryStep().probe(fixture))
                         .problem()
                         .detail());
     }
 
     @Test
     void commitsPlanChangeAndKeepsUserChange() throws Exception {
-        fake.run(repositoryStep());
-        ManagedGitOpsRepository gitOps = new ManagedGitOpsRepository(fake.repository(), "home");
-        KubernetesManifest desired = ArgoCdManifests.configMap(FakeArgoCdEnvironment.TRAEFIK.ref(), Map.of("a", "new"));
+        fixture.run(repositoryStep());
+        ManagedGitOpsRepository gitOps = new ManagedGitOpsRepository(fixture.repository(), "home");
+        KubernetesManifest desired = ArgoCdManifests.configMap(ArgoCdFixture.TRAEFIK.ref(), Map.of("a", "new"));
         List<GitOpsRepository.TrackedObject> changed = List.of(new GitOpsRepository.TrackedObject("traefik", desired));
         assertEquals(Map.of(desired.ref(), GitOpsRepository.FileState.OUTDATED), gitOps.statesForUpdate(changed));
 
         gitOps.write(changed);
         assertEquals(desired.yaml(), mainBranch().get(FILE));
         assertEquals(Map.of(desired.ref(), GitOpsRepository.FileState.COMMITTED), gitOps.statesForUpdate(changed));
-        fake.traefikManifest = desired;
-        fake.actions.clear();
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(repositoryStep()));
-        assertEquals(List.of(), fake.actions, "it is known as Hearth's");
+        fixture.traefikManifest = desired;
+        fixture.events.clear();
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
+        assertEquals(List.of(), fixture.events, "the index records the file as written by Hearth");
 
-        mainBranch().put(FILE, "theirs\n");
+        fixture.pushAsUser(Map.of(FILE, "theirs\n"));
         assertEquals(Map.of(desired.ref(), GitOpsRepository.FileState.USER_MODIFIED), gitOps.statesForUpdate(changed));
         assertEquals(Set.of(), gitOps.removed(List.of(desired.ref())));
-        mainBranch().remove(FILE);
+        fixture.deleteAsUser(FILE);
         assertEquals(Map.of(desired.ref(), GitOpsRepository.FileState.USER_MODIFIED), gitOps.statesForUpdate(changed));
         assertEquals(Set.of(desired.ref()), gitOps.removed(List.of(desired.ref(), ArgoCdManifests.INITIAL_PASSWORD)));
     }
 
     @Test
     void removesObsoleteFileAndIndexEntryUnlessUserChangedIt() throws Exception {
-        fake.run(repositoryStep());
-        ManagedGitOpsRepository gitOps = new ManagedGitOpsRepository(fake.repository(), "home");
+        fixture.run(repositoryStep());
+        ManagedGitOpsRepository gitOps = new ManagedGitOpsRepository(fixture.repository(), "home");
         List<GitOpsRepository.ObsoleteObject> obsolete =
-                List.of(new GitOpsRepository.ObsoleteObject("traefik", FakeArgoCdEnvironment.TRAEFIK.ref()));
+                List.of(new GitOpsRepository.ObsoleteObject("traefik", ArgoCdFixture.TRAEFIK.ref()));
         String before = mainBranch().get(FILE);
-        mainBranch().put(FILE, "theirs\n");
+        fixture.pushAsUser(Map.of(FILE, "theirs\n"));
         assertEquals(
-                Map.of(FakeArgoCdEnvironment.TRAEFIK.ref(), GitOpsRepository.FileState.USER_MODIFIED),
+                Map.of(ArgoCdFixture.TRAEFIK.ref(), GitOpsRepository.FileState.USER_MODIFIED),
                 gitOps.statesForRemoval(obsolete));
-        mainBranch().put(FILE, before);
+        fixture.pushAsUser(Map.of(FILE, before));
         assertEquals(
-                Map.of(FakeArgoCdEnvironment.TRAEFIK.ref(), GitOpsRepository.FileState.OUTDATED),
+                Map.of(ArgoCdFixture.TRAEFIK.ref(), GitOpsRepository.FileState.OUTDATED),
                 gitOps.statesForRemoval(obsolete));
         gitOps.remove(obsolete);
         assertTrue(
                 !mainBranch().containsKey(FILE) && !mainBranch().get(".hearth").contains(FILE),
                 () -> mainBranch().keySet().toString());
         assertEquals(
-                Map.of(FakeArgoCdEnvironment.TRAEFIK.ref(), GitOpsRepository.FileState.COMMITTED),
+                Map.of(ArgoCdFixture.TRAEFIK.ref(), GitOpsRepository.FileState.COMMITTED),
                 gitOps.statesForRemoval(obsolete));
     }
 
@@ -260,13 +270,13 @@ class ArgoCdStepsTest {
         GitOpsLayout before = new GitOpsLayout(
                 "https://old.home/home.git",
                 "main",
-                fake.treeBuilder().build(fake).components());
-        fake.put(before.application(before.components().getFirst(), true));
-        fake.put(before.root());
-        for (String url : List.of("https://old.home/home.git", FakeArgoCdEnvironment.TARGET.url())) {
-            fake.objects.put(ArgoCdManifests.repositorySecret(url, Map.of()).ref(), new TreeMap<>());
+                fixture.treeBuilder().build(fixture).components());
+        fixture.put(before.application(before.components().getFirst(), true));
+        fixture.put(before.root());
+        for (String url : List.of("https://old.home/home.git", ArgoCdFixture.TARGET.url())) {
+            fixture.put(ArgoCdManifests.repositorySecret(url, Map.of()).ref(), new TreeMap<>());
         }
-        fake.run(new CreateApplicationsStep(fake.info(), fake.treeBuilder()));
+        fixture.run(new CreateApplicationsStep(fixture.info(), fixture.treeBuilder()));
         assertEquals(
                 List.of(
                         "delete Application argocd/root",
@@ -274,149 +284,158 @@ class ArgoCdStepsTest {
                         "delete "
                                 + ArgoCdManifests.repositorySecret("https://old.home/home.git", Map.of())
                                         .ref()),
-                fake.actions.stream().filter(each -> each.startsWith("delete")).toList());
+                fixture.events.stream()
+                        .filter(each -> each.startsWith("delete"))
+                        .toList());
         assertEquals(
-                FakeArgoCdEnvironment.TARGET.url(),
-                fake.textAt(ArgoCdManifests.application("traefik"), "spec", "source", "repoURL"));
+                ArgoCdFixture.TARGET.url(),
+                fixture.textAt(ArgoCdManifests.application("traefik"), "spec", "source", "repoURL"));
         assertEquals(
-                "", fake.textAt(ArgoCdManifests.application("traefik"), "spec", "syncPolicy", "automated", "selfHeal"));
+                "",
+                fixture.textAt(ArgoCdManifests.application("traefik"), "spec", "syncPolicy", "automated", "selfHeal"));
     }
 
     // cluster/admin-password
 
     @Test
     void savesInitialPasswordBeforeDeletingSecret() throws Exception {
-        fake.put(SealedSecretsManifests.plainSecret(
+        fixture.put(SealedSecretsManifests.plainSecret(
                 ArgoCdManifests.INITIAL_PASSWORD, "Opaque", Map.of(), Map.of("password", Secret.of("canary-8802"))));
         PasswordFile file = new PasswordFile(folder.resolve("argocd-admin-password"));
         SaveAdminPasswordStep step =
-                new SaveAdminPasswordStep(fake.info(), file, FakeArgoCdEnvironment.spec(), fake.ports());
-        ProbeResult.Satisfied saved = assertInstanceOf(ProbeResult.Satisfied.class, fake.run(step));
+                new SaveAdminPasswordStep(fixture.info(), file, ClusterSpecs.servers(1), fixture.ports());
+        ProbeResult.Satisfied saved = assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(step));
         assertEquals(
                 Secret.of("canary-8802"),
                 saved.outputs().find(PlatformOutputKeys.ADMIN_PASSWORD).orElseThrow());
         assertFalse(saved.evidence().contains("canary"));
         assertEquals("canary-8802", Files.readString(file.path()));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file.path())));
-        assertFalse(fake.objects.containsKey(ArgoCdManifests.INITIAL_PASSWORD));
+        assertFalse(fixture.exists(ArgoCdManifests.INITIAL_PASSWORD));
         file.delete();
         assertTrue(
-                assertInstanceOf(ProbeResult.Satisfied.class, fake.run(step))
+                assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(step))
                         .outputs()
                         .find(PlatformOutputKeys.ADMIN_PASSWORD)
                         .isEmpty(),
-                "taken over by its owner");
+                "the user has deleted the password file");
     }
 
     @Test
     void keepsSecretWhenPasswordCannotBeSaved() throws Exception {
-        fake.put(SealedSecretsManifests.plainSecret(
+        fixture.put(SealedSecretsManifests.plainSecret(
                 ArgoCdManifests.INITIAL_PASSWORD, "Opaque", Map.of(), Map.of("password", Secret.of("canary-8802"))));
         SaveAdminPasswordStep step = new SaveAdminPasswordStep(
-                fake.info(),
+                fixture.info(),
                 new PasswordFile(Files.createFile(folder.resolve("file")).resolve("no-folder")),
-                FakeArgoCdEnvironment.spec(),
-                fake.ports());
+                ClusterSpecs.servers(1),
+                fixture.ports());
         assertEquals(
                 ProblemCode.STORE_UNWRITABLE,
-                assertThrows(ProblemException.class, () -> fake.run(step))
+                assertThrows(ProblemException.class, () -> fixture.run(step))
                         .problem()
                         .code());
-        assertTrue(fake.objects.containsKey(ArgoCdManifests.INITIAL_PASSWORD));
+        assertTrue(fixture.exists(ArgoCdManifests.INITIAL_PASSWORD));
     }
 
     /** After a killed run, Argo CD may be applied but not started, so the password does not exist yet. */
     @Test
     void trustsMissingPasswordOnlyAfterArgoCdStarted() throws Exception {
         SaveAdminPasswordStep step = new SaveAdminPasswordStep(
-                fake.info(),
+                fixture.info(),
                 new PasswordFile(folder.resolve("argocd-admin-password")),
-                FakeArgoCdEnvironment.spec(),
-                fake.ports());
-        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fake));
-        assertEquals(List.of(PlatformStepIds.ARGO_CD), fake.reliedOn);
+                ClusterSpecs.servers(1),
+                fixture.ports());
+        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fixture));
+        assertEquals(List.of(PlatformStepIds.ARGO_CD), fixture.requiredSteps);
     }
 
     // cluster/applications
 
     @Test
     void annotatesObjectsBeforeCreatingApplication() throws Exception {
-        CreateApplicationsStep step = new CreateApplicationsStep(fake.info(), fake.treeBuilder());
-        fake.certManagerManifests = List.of(
+        CreateApplicationsStep step = new CreateApplicationsStep(fixture.info(), fixture.treeBuilder());
+        fixture.certManagerManifests = List.of(
                 ArgoCdManifests.configMap(new ObjectRef("v1", "ConfigMap", "cert-manager", "removed"), Map.of()));
-        assertInstanceOf(ProbeResult.Needed.class, fake.run(step));
-        fake.setApplicationStatus("cert-manager", SYNCED);
+        assertInstanceOf(ProbeResult.Needed.class, fixture.run(step));
+        fixture.setApplicationStatus("cert-manager", SYNCED);
         assertEquals(
                 "traefik:/ConfigMap:traefik/settings",
-                fake.textAt(
-                        FakeArgoCdEnvironment.TRAEFIK.ref(),
-                        "metadata",
-                        "annotations",
-                        "argocd.argoproj.io/tracking-id"));
-        assertTrue(fake.actions.indexOf("annotate ConfigMap traefik/settings argocd.argoproj.io/tracking-id")
-                < fake.actions.indexOf("apply Application argocd/traefik"));
-        fake.setApplicationStatus("traefik", SYNCED);
-        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fake));
+                fixture.textAt(
+                        ArgoCdFixture.TRAEFIK.ref(), "metadata", "annotations", "argocd.argoproj.io/tracking-id"));
+        assertEquals(
+                List.of("annotate ConfigMap traefik/settings", "apply Application argocd/traefik"),
+                fixture.events.stream()
+                        .filter(event -> event.contains("traefik"))
+                        .limit(2)
+                        .toList());
+        fixture.setApplicationStatus("traefik", SYNCED);
+        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fixture));
     }
 
     @Test
     void reportsObjectsThatStayOutOfSync() throws Exception {
-        CreateApplicationsStep step = new CreateApplicationsStep(fake.info(), fake.treeBuilder());
-        fake.run(step);
-        YamlDocuments.mappingAt(fake.objects.get(ArgoCdManifests.application("traefik")), "metadata")
-                .put("creationTimestamp", "2026-11-22T10:00:00Z");
+        CreateApplicationsStep step = new CreateApplicationsStep(fixture.info(), fixture.treeBuilder());
+        fixture.run(step);
+        fixture.patch(
+                ArgoCdManifests.application("traefik"),
+                Map.of("metadata", Map.of("creationTimestamp", "2026-11-22T10:00:00Z")));
         String outOfSyncStatus =
                 "{sync: {status: OutOfSync}, reconciledAt: \"2026-11-22T10:0%d:50Z\", resources: [{kind: Service, namespace: traefik, name: traefik, status: OutOfSync}]}\n";
-        fake.setApplicationStatus("traefik", outOfSyncStatus.formatted(0).replace("50Z", "20Z"));
-        assertInstanceOf(ProbeResult.Needed.class, step.probe(fake), "Argo CD may still be looking");
-        fake.setApplicationStatus("traefik", outOfSyncStatus.formatted(1));
-        Problem found =
-                assertInstanceOf(ProbeResult.Impossible.class, step.probe(fake)).problem();
+        fixture.setApplicationStatus("traefik", outOfSyncStatus.formatted(0).replace("50Z", "20Z"));
+        assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture), "Argo CD may still be comparing");
+        fixture.setApplicationStatus("traefik", outOfSyncStatus.formatted(1));
+        Problem found = assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture))
+                .problem();
         assertEquals(ProblemCode.ARGO_OUT_OF_SYNC, found.code());
         assertEquals("Service traefik/traefik", found.args().get("objects"));
-        fake.setApplicationStatus(
+        fixture.setApplicationStatus(
                 "traefik",
                 "{sync: {status: Unknown}, reconciledAt: \"2026-11-22T10:01:50Z\", conditions: [{type: ComparisonError, message: knownhosts}]}\n");
         assertEquals(
                 ProblemCode.ARGO_CANNOT_COMPARE,
-                assertInstanceOf(ProbeResult.Impossible.class, step.probe(fake))
+                assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture))
                         .problem()
                         .code());
     }
 
     @Test
     void leavesAutoSyncedApplicationAlone() throws Exception {
-        GitOpsLayout tree = fake.treeBuilder().build(fake);
-        fake.put(tree.application(tree.components().getFirst(), true));
-        fake.setApplicationStatus(
+        GitOpsLayout tree = fixture.treeBuilder().build(fixture);
+        fixture.put(tree.application(tree.components().getFirst(), true));
+        fixture.setApplicationStatus(
                 "traefik",
                 "{sync: {status: OutOfSync}, resources: [{kind: ConfigMap, name: settings, status: OutOfSync}]}\n");
         assertInstanceOf(
-                ProbeResult.Satisfied.class, fake.run(new CreateApplicationsStep(fake.info(), fake.treeBuilder())));
-        assertEquals(List.of(), fake.actions);
+                ProbeResult.Satisfied.class,
+                fixture.run(new CreateApplicationsStep(fixture.info(), fixture.treeBuilder())));
+        assertEquals(List.of(), fixture.events);
     }
 
     @Test
     void prunesObsoleteObjectsUnlessUserCreatedThem() throws Exception {
-        fake.run(repositoryStep());
-        GitOpsLayout tree = fake.treeBuilder().build(fake);
-        fake.put(tree.application(tree.components().getFirst(), true));
+        fixture.run(repositoryStep());
+        GitOpsLayout tree = fixture.treeBuilder().build(fixture);
+        fixture.put(tree.application(tree.components().getFirst(), true));
         putAppliedConfigMap("before", "hearth");
         putAppliedConfigMap("theirs", "kubectl");
-        fake.setApplicationStatus(
+        fixture.setApplicationStatus(
                 "traefik",
                 "{sync: {status: OutOfSync}, resources: [{kind: ConfigMap, namespace: traefik, name: settings, status: Synced}, "
                         + "{kind: ConfigMap, namespace: traefik, name: before, status: OutOfSync, requiresPruning: true}, "
                         + "{kind: ConfigMap, namespace: traefik, name: theirs, status: OutOfSync, requiresPruning: true}]}\n");
         assertInstanceOf(
-                ProbeResult.Satisfied.class, fake.run(new CreateApplicationsStep(fake.info(), fake.treeBuilder())));
+                ProbeResult.Satisfied.class,
+                fixture.run(new CreateApplicationsStep(fixture.info(), fixture.treeBuilder())));
         assertEquals(
                 List.of("delete ConfigMap traefik/before"),
-                fake.actions.stream().filter(each -> each.startsWith("delete")).toList());
+                fixture.events.stream()
+                        .filter(each -> each.startsWith("delete"))
+                        .toList());
     }
 
     private void putAppliedConfigMap(String name, String manager) {
-        fake.objects.put(
+        fixture.put(
                 new ObjectRef("v1", "ConfigMap", "traefik", name),
                 YamlDocuments.parse("apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name
                                 + ", namespace: traefik, annotations: {argocd.argoproj.io/tracking-id: 'traefik:x'}, managedFields: [{manager: "
@@ -429,80 +448,85 @@ class ArgoCdStepsTest {
     @Test
     void enablesAutoSyncWithoutPruningAndDetectsRestarts() throws Exception {
         putPod("a", 0);
-        EnableAutoSyncStep step = new EnableAutoSyncStep(fake.info(), fake.treeBuilder());
-        fake.run(step);
-        fake.setApplicationStatus("traefik", SYNCED);
-        fake.setApplicationStatus("root", SYNCED.replace("Healthy", "Progressing"));
-        assertInstanceOf(ProbeResult.Needed.class, step.probe(fake));
-        fake.setApplicationStatus("root", SYNCED);
-        assertTrue(assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fake))
-                .evidence()
-                .contains("1 pods"));
+        EnableAutoSyncStep step = new EnableAutoSyncStep(fixture.info(), fixture.treeBuilder());
+        fixture.run(step);
+        fixture.setApplicationStatus("traefik", SYNCED);
+        fixture.setApplicationStatus("root", SYNCED.replace("Healthy", "Progressing"));
+        assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture));
+        fixture.setApplicationStatus("root", SYNCED);
+        assertTrue(evidenceOf(step.probe(fixture)).contains("1 pods"));
         assertEquals(
                 "false",
-                fake.textAt(ArgoCdManifests.application("traefik"), "spec", "syncPolicy", "automated", "prune"));
+                fixture.textAt(ArgoCdManifests.application("traefik"), "spec", "syncPolicy", "automated", "prune"));
         assertEquals(
                 "true",
-                fake.textAt(ArgoCdManifests.application("root"), "spec", "syncPolicy", "automated", "selfHeal"));
+                fixture.textAt(ArgoCdManifests.application("root"), "spec", "syncPolicy", "automated", "selfHeal"));
         putPod("a", 1);
-        Problem restarted =
-                assertInstanceOf(ProbeResult.Impossible.class, step.probe(fake)).problem();
+        Problem restarted = assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture))
+                .problem();
         assertEquals(ProblemCode.ARGO_RESTARTED, restarted.code());
         assertEquals("traefik/a", restarted.args().get("pods"));
-        fake.objects.remove(new ObjectRef("v1", "Pod", "traefik", "a"));
-        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fake), "it was on its way out");
+        fixture.remove(new ObjectRef("v1", "Pod", "traefik", "a"));
+        assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fixture), "the pod was terminating");
         putPod("b", 0);
-        assertInstanceOf(ProbeResult.Impossible.class, step.probe(fake), "it was replaced");
-        fake.applyCalled = false;
+        assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture), "the pod was replaced");
+        fixture.applyCalled = false;
         assertInstanceOf(
-                ProbeResult.Satisfied.class, step.probe(fake), "a later restart is no business of the hand-over");
+                ProbeResult.Satisfied.class,
+                step.probe(fixture),
+                "a restart in a later run is not caused by enabling auto-sync");
     }
 
     // cluster/proof-push
 
     @Test
     void verifiesPushAndCleansUp() throws Exception {
-        GitOpsLayout tree = fake.treeBuilder().build(fake);
-        fake.put(tree.root());
-        fake.put(tree.application(tree.components().getFirst(), true));
-        fake.objects.put(ArgoCdManifests.application("argocd"), YamlDocuments.mutableContent(tree.root()));
+        GitOpsLayout tree = fixture.treeBuilder().build(fixture);
+        fixture.put(tree.root());
+        fixture.put(tree.application(tree.components().getFirst(), true));
+        fixture.put(ArgoCdManifests.application("argocd"), YamlDocuments.mutableContent(tree.root()));
         ObjectRef testConfigMap = new ObjectRef("v1", "ConfigMap", "argocd", "hearth-proof");
-        fake.onPause = () -> {
+        fixture.onPause = () -> {
             String pushed = mainBranch().get(GitOpsLayout.path("argocd", testConfigMap));
             if (pushed != null) {
-                fake.put(new KubernetesManifest(testConfigMap, pushed));
+                fixture.put(new KubernetesManifest(testConfigMap, pushed));
             } else {
-                assertTrue(fake.objects.containsKey(testConfigMap), "it is not taken away before Argo CD knows");
-                fake.setApplicationStatus("argocd", "{sync: {revision: commit2}}\n");
+                assertTrue(
+                        fixture.exists(testConfigMap),
+                        "the ConfigMap stays until Argo CD has seen its removal from Git");
+                fixture.setApplicationStatus(
+                        "argocd", "{sync: {revision: '" + fixture.head("main").commit() + "'}}\n");
             }
         };
-        VerifyGitSyncStep step = new VerifyGitSyncStep(fake.info(), fake.treeBuilder(), fake.repository());
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(step));
-        assertFalse(fake.objects.containsKey(testConfigMap));
+        VerifyGitSyncStep step = new VerifyGitSyncStep(fixture.info(), fixture.treeBuilder(), fixture.repository());
+        assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(step));
+        assertFalse(fixture.exists(testConfigMap));
         assertFalse(mainBranch().containsKey(GitOpsLayout.path("argocd", testConfigMap)));
-        fake.driftedComponents.add("traefik");
-        fake.applyCalled = true;
+        fixture.driftedComponents.add("traefik");
+        fixture.applyCalled = true;
         assertEquals(
                 "cluster/traefik: changed",
-                assertInstanceOf(ProbeResult.Needed.class, step.probe(fake)).reason(),
-                "it synced by itself for the first time");
-        fake.applyCalled = false;
-        fake.actions.clear();
-        assertInstanceOf(ProbeResult.Satisfied.class, fake.run(step), "later on the component's own step says so");
-        assertEquals(List.of(), fake.actions);
+                reasonOf(ProbeResult.Needed.class, step.probe(fixture)),
+                "drift after the first automatic sync is reported");
+        fixture.applyCalled = false;
+        fixture.events.clear();
+        assertInstanceOf(
+                ProbeResult.Satisfied.class, fixture.run(step), "in later runs the component's own step reports drift");
+        assertEquals(List.of(), fixture.events);
     }
 
     @Test
     void reportsArgoCdErrorWhenPushNeverSyncs() {
-        fake.objects.put(
+        fixture.put(
                 ArgoCdManifests.application("argocd"),
                 YamlDocuments.parse(
                                 "apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: argocd, namespace: argocd}\n")
                         .getFirst());
-        fake.setApplicationStatus("argocd", "{conditions: [{type: ComparisonError, message: no route to host}]}\n");
+        fixture.setApplicationStatus("argocd", "{conditions: [{type: ComparisonError, message: no route to host}]}\n");
         Problem problem = assertThrows(
                         ProblemException.class,
-                        () -> fake.run(new VerifyGitSyncStep(fake.info(), fake.treeBuilder(), fake.repository())))
+                        () -> fixture.run(
+                                new VerifyGitSyncStep(fixture.info(), fixture.treeBuilder(), fixture.repository())))
                 .problem();
         assertEquals(ProblemCode.ARGO_CANNOT_COMPARE, problem.code());
         assertTrue(problem.detail().contains("no route to host"), problem.detail());
@@ -514,18 +538,18 @@ class ArgoCdStepsTest {
 
     private WriteRepositoryStep repositoryStep(String cluster, String branch) {
         PlannedRepository repository = new PlannedRepository(
-                new GitTarget.Ssh(FakeArgoCdEnvironment.TARGET.url(), branch, null),
-                fake.repository().git(),
+                new GitTarget.Ssh(ArgoCdFixture.TARGET.url(), branch, null),
+                fixture.repository().git(),
                 folder);
-        return new WriteRepositoryStep(fake.info(), fake.treeBuilder(), repository, cluster, "read me\n");
+        return new WriteRepositoryStep(fixture.info(), fixture.treeBuilder(), repository, cluster, "read me\n");
     }
 
     private Map<String, String> mainBranch() {
-        return fake.branches.get("main");
+        return fixture.head("main").files();
     }
 
     private void putPod(String name, int restarts) {
-        fake.objects.put(
+        fixture.put(
                 new ObjectRef("v1", "Pod", "traefik", name),
                 YamlDocuments.parse("""
                 apiVersion: v1

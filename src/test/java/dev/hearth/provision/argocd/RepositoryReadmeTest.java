@@ -13,6 +13,7 @@ import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.platform.RecoverySpec;
 import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.simulator.fixture.ClusterSpecs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class RepositoryReadmeTest {
 
     private static String render(CertificateSource certificates, GitTarget git) {
         return RepositoryReadme.render(
-                FakeArgoCdEnvironment.spec(),
+                ClusterSpecs.servers(1),
                 new PlatformSpec(
                         "home.arpa", certificates, git, new RecoverySpec("kit.age", null, null), List.of(), false));
     }

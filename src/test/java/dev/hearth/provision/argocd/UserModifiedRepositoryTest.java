@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -10,6 +11,7 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.manifest.YamlDocuments;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,50 +25,51 @@ class UserModifiedRepositoryTest {
 
     @Test
     void toleratesUserChangeAndSyncsItWithAutoSync() throws Exception {
-        FakeArgoCdEnvironment fake = new FakeArgoCdEnvironment(folder);
-        fake.traefikManifest = YamlDocuments.toManifest(YamlDocuments.parse("""
+        ArgoCdFixture fixture = new ArgoCdFixture(folder);
+        fixture.traefikManifest =
+                YamlDocuments.toManifest(YamlDocuments.parse("""
                 apiVersion: apps/v1
                 kind: Deployment
                 metadata: {name: traefik, namespace: traefik}
                 spec: {selector: {matchLabels: {app: traefik}}}
                 """).getFirst());
-        fake.put(fake.traefikManifest);
-        fake.run(new WriteRepositoryStep(fake.info(), fake.treeBuilder(), fake.repository(), "home", "read me\n"));
-        CreateApplicationsStep applications = new CreateApplicationsStep(fake.info(), fake.treeBuilder());
-        fake.run(applications);
-        fake.setApplicationStatus("traefik", STATUS.formatted("OutOfSync"));
-        assertInstanceOf(ProbeResult.Needed.class, applications.probe(fake), "nobody but Hearth wrote it");
+        fixture.put(fixture.traefikManifest);
+        fixture.run(new WriteRepositoryStep(
+                fixture.info(), fixture.treeBuilder(), fixture.repository(), "home", "read me\n"));
+        CreateApplicationsStep applications = new CreateApplicationsStep(fixture.info(), fixture.treeBuilder());
+        fixture.run(applications);
+        fixture.setApplicationStatus("traefik", STATUS.formatted("OutOfSync"));
+        assertInstanceOf(ProbeResult.Needed.class, applications.probe(fixture), "the user has not changed the file");
 
-        fake.branches.get("main").put(GitOpsLayout.path("traefik", fake.traefikManifest.ref()), "theirs\n");
-        assertEquals(
-                "1 Applications Synced, 1 to be as in Git",
-                assertInstanceOf(ProbeResult.Satisfied.class, fake.run(applications))
-                        .evidence());
+        fixture.pushAsUser(Map.of(GitOpsLayout.path("traefik", fixture.traefikManifest.ref()), "theirs\n"));
+        assertEquals("1 Applications Synced, 1 to be as in Git", evidenceOf(fixture.run(applications)));
 
-        putPod(fake, 0);
-        EnableAutoSyncStep autoSync = new EnableAutoSyncStep(fake.info(), fake.treeBuilder());
-        fake.run(autoSync);
-        putPod(fake, 1);
-        fake.setApplicationStatus("traefik", STATUS.formatted("Synced"));
-        fake.setApplicationStatus("root", STATUS.formatted("Synced"));
-        assertInstanceOf(ProbeResult.Satisfied.class, autoSync.probe(fake), "what its owner changed starts anew");
+        putPod(fixture, 0);
+        EnableAutoSyncStep autoSync = new EnableAutoSyncStep(fixture.info(), fixture.treeBuilder());
+        fixture.run(autoSync);
+        putPod(fixture, 1);
+        fixture.setApplicationStatus("traefik", STATUS.formatted("Synced"));
+        fixture.setApplicationStatus("root", STATUS.formatted("Synced"));
+        assertInstanceOf(
+                ProbeResult.Satisfied.class, autoSync.probe(fixture), "a workload that the user changed may restart");
 
-        YamlDocuments.mappingAt(
-                        fake.objects.get(ArgoCdManifests.application("traefik")), "spec", "syncPolicy", "automated")
-                .put("enabled", false);
-        fake.setApplicationStatus("traefik", STATUS.formatted("OutOfSync"));
+        fixture.edit(
+                ArgoCdManifests.application("traefik"),
+                application -> YamlDocuments.mappingAt(application, "spec", "syncPolicy", "automated")
+                        .put("enabled", false));
+        fixture.setApplicationStatus("traefik", STATUS.formatted("OutOfSync"));
         assertEquals(
                 "1 Applications Synced/Healthy",
-                assertInstanceOf(ProbeResult.Satisfied.class, fake.run(autoSync))
-                        .evidence(),
-                "who switched it off syncs");
+                evidenceOf(fixture.run(autoSync)),
+                "a user who disables auto-sync syncs manually");
     }
 
-    private static void putPod(FakeArgoCdEnvironment fake, int restarts) {
-        fake.objects.put(
+    private static void putPod(ArgoCdFixture fixture, int restarts) {
+        fixture.put(
                 new ObjectRef("v1", "Pod", "traefik", "a"),
-                YamlDocuments.parse("apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: traefik}\n"
-                                + "status: {containerStatuses: [{restartCount: " + restarts + "}]}\n")
+                YamlDocuments.parse(
+                                "apiVersion: v1\nkind: Pod\nmetadata: {name: a, namespace: traefik, labels: {app: traefik}}\n"
+                                        + "status: {containerStatuses: [{restartCount: " + restarts + "}]}\n")
                         .getFirst());
     }
 }

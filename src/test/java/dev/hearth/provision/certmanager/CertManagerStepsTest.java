@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.certmanager;
 
-import static dev.hearth.provision.context.FakePorts.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.AcmeServers;
@@ -21,20 +19,19 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.manifest.AcmeIssuerManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.port.ArtifactRepository;
-import dev.hearth.port.DnsCredentialTester;
 import dev.hearth.provision.context.ExternalServices;
-import dev.hearth.provision.context.FakeCluster;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.GitManaged;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.simulator.SimulatorFixtures;
-import java.nio.file.Files;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,18 +42,36 @@ class CertManagerStepsTest {
             metadata: {name: cert-manager, namespace: cert-manager}
             spec: {template: {spec: {containers: [{name: controller, args: [--v=2]}]}}}
             """;
-    private final FakeCluster cluster = new FakeCluster();
+    private StepFixture cluster;
 
     @TempDir
     Path folder;
+
+    @BeforeEach
+    void setUp() {
+        cluster = StepFixture.withVip(folder, 1);
+        cluster.startDeployment("cert-manager", "cert-manager-webhook");
+        cluster.homelab()
+                .artifacts()
+                .publish(
+                        SimulatorFixtures.RELEASES
+                                .components()
+                                .get("cert-manager")
+                                .files()
+                                .get("manifest"),
+                        UPSTREAM);
+    }
 
     @Test
     void dnsTestDecidesWhetherPublicResolversAreUsed() throws Exception {
         CertificateSource acme =
                 new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT);
-        assertEquals(true, usesPublicResolvers(acme), "a script asks whoever answers");
+        assertEquals(
+                true,
+                usesPublicResolvers(acme),
+                "without a DNS test, as in an exported script, public resolvers are used");
         assertEquals(false, usesPublicResolvers(new CertificateSource.PrivateCa()));
-        cluster.outputs = cluster.outputs.with(PlatformOutputKeys.USE_PUBLIC_RESOLVERS, false);
+        cluster.with(PlatformOutputKeys.USE_PUBLIC_RESOLVERS, false);
         assertEquals(false, usesPublicResolvers(acme));
     }
 
@@ -71,22 +86,22 @@ class CertManagerStepsTest {
                 account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary"))));
         failIssuerWith("503 urn:ietf:params:acme:error:serverInternal: The service is down for maintenance");
         certificate.apply(cluster);
-        assertTrue(cluster.objects.containsKey(account));
+        assertTrue(cluster.exists(account));
         failIssuerWith("400 urn:ietf:params:acme:error:malformed: Unable to validate JWS :: No Key ID in JWS header");
         certificate.apply(cluster);
-        assertTrue(cluster.objects.containsKey(account), "cert-manager may only have failed to look it up");
+        assertTrue(cluster.exists(account), "cert-manager may only have failed to look it up");
         assertEquals(
                 Optional.empty(),
-                cluster.objects.get(AcmeIssuerManifests.PRODUCTION).condition("Ready"),
-                "a new issuer registers with it");
+                cluster.stored(AcmeIssuerManifests.PRODUCTION).condition("Ready"),
+                "the issuer is recreated and registers with the same key");
         failIssuerWith(
                 "403 urn:ietf:params:acme:error:unauthorized: An account with the provided public key exists but is deactivated");
         certificate.apply(cluster);
-        assertFalse(cluster.objects.containsKey(account), "cert-manager makes a new one");
+        assertFalse(cluster.exists(account), "cert-manager generates a new account key");
         assertEquals(
                 Optional.empty(),
-                cluster.objects.get(AcmeIssuerManifests.PRODUCTION).condition("Ready"),
-                "a new issuer");
+                cluster.stored(AcmeIssuerManifests.PRODUCTION).condition("Ready"),
+                "the issuer is recreated");
     }
 
     private void failIssuerWith(String message) {
@@ -106,22 +121,7 @@ class CertManagerStepsTest {
     }
 
     private Step step(StepId id, CertificateSource certificates) throws Exception {
-        Path file = Files.writeString(folder.resolve("cert-manager.yaml"), UPSTREAM);
-        ArtifactRepository artifacts = port(ArtifactRepository.class, (name, arguments) -> switch (name) {
-            case "findCached" ->
-                Optional.of(
-                        new ArtifactRepository.CachedFile(file, "sum", 1, ArtifactRepository.ChecksumSource.PINNED));
-            case "findDerived" -> Optional.empty();
-            default -> null;
-        });
-        StepPorts basePorts = cluster.ports();
-        StepPorts ports = new StepPorts(
-                basePorts.hosts(),
-                basePorts.apis(),
-                artifacts,
-                basePorts.network(),
-                basePorts.kubeconfigs(),
-                basePorts.kubeconfig());
+        StepPorts ports = cluster.ports();
         PlatformSpec platform = new PlatformSpec(
                 "home.example.com",
                 certificates,
@@ -129,9 +129,8 @@ class CertManagerStepsTest {
                 new RecoverySpec("kit.age", null, null),
                 List.of(),
                 false);
-        ExternalServices services = new ExternalServices(
-                port(DnsCredentialTester.class, (name, arguments) -> null), null, cluster.recoveryStorage(folder));
-        ClusterSpec spec = FakeCluster.spec(new ClusterDraft.Recovery("", "", ""));
+        ExternalServices services = SimulatorFixtures.externalServices(cluster.homelab(), folder);
+        ClusterSpec spec = ClusterSpecs.servers(1);
         return CertManagerSteps.steps(spec, platform, SimulatorFixtures.RELEASES, List.of(), ports, services).stream()
                 .filter(step -> step.info().id().equals(id))
                 .findFirst()

@@ -1,35 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.certmanager;
 
-import static dev.hearth.provision.context.FakePorts.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource.Acme;
 import dev.hearth.domain.platform.DnsProvider;
-import dev.hearth.engine.plan.StepContext;
 import dev.hearth.manifest.AcmeIssuerManifests;
 import dev.hearth.manifest.CertManagerManifests;
-import dev.hearth.port.KubernetesObjects;
+import dev.hearth.simulator.fixture.RecordingApis;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Interprets ACME issuance from objects that a real cert-manager left behind (v1.21, Route 53). */
 class CertificateIssuanceTest {
-    private static final Instant STARTED = Instant.parse("2026-12-22T08:13:23Z");
+
     private static final String DENIED =
             "Error cleaning up challenge: api error AccessDenied: not authorized to perform: route53:ListHostedZonesByName";
     private static final ObjectRef OLD = challenge("wildcard-2");
@@ -46,12 +42,8 @@ class CertificateIssuanceTest {
             Optional.empty(),
             0);
 
-    private final Map<ObjectRef, LiveObject> objects = new HashMap<>();
-    private final List<ObjectRef> retried = new ArrayList<>();
-    /** Simulates the DNS provider's response to the next attempt. */
-    private Runnable onPause = () -> {};
-
-    private Instant now = STARTED.plusSeconds(60);
+    private final StepFixture fixture = StepFixture.withServers(1);
+    private final Instant started = fixture.now().minusSeconds(60);
 
     private static ObjectRef challenge(String name) {
         return new ObjectRef(CertManagerManifests.ACME_API, "Challenge", "traefik", name);
@@ -76,31 +68,15 @@ class CertificateIssuanceTest {
 
     private void put(ObjectRef ref, String uid, String owner, Map<String, Object> status) {
         Map<String, Object> metadata = new HashMap<>(Map.of(
-                "uid", uid, "creationTimestamp", STARTED.toString(), "ownerReferences", List.of(Map.of("uid", owner))));
+                "uid", uid, "creationTimestamp", started.toString(), "ownerReferences", List.of(Map.of("uid", owner))));
         if (ref.equals(OLD)) {
-            metadata.put("deletionTimestamp", STARTED.toString());
+            metadata.put("deletionTimestamp", started.toString());
         }
-        objects.put(
-                ref,
-                new LiveObject(
-                        ref,
-                        Map.of("metadata", metadata, "spec", Map.of("dnsName", "home.example.com"), "status", status)));
-    }
-
-    private KubernetesObjects cluster() {
-        return port(KubernetesObjects.class, (name, arguments) -> switch (name) {
-            case "list" ->
-                objects.values().stream()
-                        .filter(each -> each.ref().kind().equals(arguments[1]))
-                        .toList();
-            case "annotate" -> retried.add((ObjectRef) arguments[0]);
-            case "forceDelete" -> objects.remove((ObjectRef) arguments[0]);
-            default -> throw new UnsupportedOperationException(name);
-        });
+        fixture.put(ref, Map.of("metadata", metadata, "spec", Map.of("dnsName", "home.example.com"), "status", status));
     }
 
     private CertificateIssuance issuance() throws Exception {
-        return CertificateIssuance.of(objects.get(CertManagerManifests.WILDCARD), cluster());
+        return CertificateIssuance.of(fixture.stored(CertManagerManifests.WILDCARD), fixture.objects());
     }
 
     @Test
@@ -110,35 +86,36 @@ class CertificateIssuanceTest {
                 "Challenge home.example.com new presented=false; Challenge home.example.com pending presented=false: "
                         + DENIED,
                 issuance().summary());
-        assertFalse(issuance().isInProgress(now));
+        assertFalse(issuance().isInProgress(fixture.now()));
     }
 
     @Test
     void cleanedUpValidChallengeIsNoFailure() throws Exception {
-        objects.remove(OLD);
+        fixture.remove(OLD);
         put(
                 NEXT,
                 "next",
                 "order",
                 Map.of("state", "valid", "presented", false, "reason", "Successfully authorized domain"));
         assertEquals(Optional.empty(), issuance().findFailure());
-        assertTrue(issuance().isInProgress(now));
-        assertFalse(issuance().isInProgress(STARTED.plus(Duration.ofHours(1))), "nobody waits for ever");
+        assertTrue(issuance().isInProgress(fixture.now()));
+        assertFalse(issuance().isInProgress(started.plus(Duration.ofHours(1))), "issuance times out");
     }
 
     @Test
     void retriesCleanupImmediatelyAndAwaitsResult() throws Exception {
-        onPause = () -> objects.remove(OLD);
-        TerminatingChallenges.retryCleanup(DESIRED, cluster(), context());
-        assertEquals(List.of(OLD), retried);
+        fixture.onPause = () -> fixture.remove(OLD);
+        TerminatingChallenges.retryCleanup(DESIRED, fixture.objects(), fixture);
+        assertEquals(List.of(OLD), fixture.apis.requested(RecordingApis.Verb.ANNOTATE));
         assertEquals(Optional.empty(), issuance().findFailure());
     }
 
     @Test
     void stopsWaitingWhenCleanupFailsAgain() throws Exception {
-        onPause = () -> put(OLD, "old", "another", Map.of("state", "pending", "reason", DENIED + ", RequestID: 2"));
-        TerminatingChallenges.retryCleanup(DESIRED, cluster(), context());
-        assertEquals(STARTED.plusSeconds(61), now);
+        fixture.onPause =
+                () -> put(OLD, "old", "another", Map.of("state", "pending", "reason", DENIED + ", RequestID: 2"));
+        TerminatingChallenges.retryCleanup(DESIRED, fixture.objects(), fixture);
+        assertEquals(started.plusSeconds(61), fixture.now());
         assertEquals(Optional.of(DENIED + ", RequestID: 2"), issuance().findFailure());
     }
 
@@ -150,7 +127,7 @@ class CertificateIssuanceTest {
     void deletesOldProviderChallengesOnceReplacementExists() throws Exception {
         ObjectRef renewal = challenge("wildcard-renewal");
         ObjectRef userChallenge = challenge("theirs");
-        objects.remove(NEXT);
+        fixture.remove(NEXT);
         putChallenge(
                 OLD,
                 AcmeIssuerManifests.STAGING.name(),
@@ -159,8 +136,8 @@ class CertificateIssuanceTest {
                         Map.of("apiTokenSecretRef", Map.of("name", "dns-credential", "key", "api-token"))));
         putChallenge(renewal, AcmeIssuerManifests.PRODUCTION.name(), Map.of("cloudflare", Map.of()));
         putChallenge(userChallenge, "their-issuer", Map.of("cloudflare", Map.of()));
-        onPause = () -> {
-            assertTrue(objects.containsKey(renewal), "an order would make it anew, and it would be the older one");
+        fixture.onPause = () -> {
+            assertTrue(fixture.exists(renewal), "its Order would recreate it ahead of the replacement");
             putChallenge(
                     NEXT,
                     AcmeIssuerManifests.STAGING.name(),
@@ -174,46 +151,21 @@ class CertificateIssuanceTest {
                                     "secretAccessKeySecretRef",
                                     Map.of("key", "secret-access-key", "name", "dns-credential"))));
         };
-        TerminatingChallenges.retryCleanup(DESIRED, cluster(), context());
-        assertEquals(List.of(), retried, "nobody can clean up after it");
-        AbandonedChallenges.deleteAll(DESIRED, cluster(), context());
+        TerminatingChallenges.retryCleanup(DESIRED, fixture.objects(), fixture);
         assertEquals(
-                Set.of(NEXT, userChallenge),
-                objects.keySet().stream()
-                        .filter(ref -> ref.kind().equals("Challenge"))
-                        .collect(Collectors.toSet()));
-        Instant before = now;
-        AbandonedChallenges.deleteAll(DESIRED, cluster(), context());
-        assertEquals(before, now, "nothing to wait for");
+                List.of(),
+                fixture.apis.requested(RecordingApis.Verb.ANNOTATE),
+                "cleanup cannot succeed without the old credential");
+        AbandonedChallenges.deleteAll(DESIRED, fixture.objects(), fixture);
+        assertEquals(Set.of(NEXT, userChallenge), Set.copyOf(fixture.refs("Challenge")));
+        Instant before = fixture.now();
+        AbandonedChallenges.deleteAll(DESIRED, fixture.objects(), fixture);
+        assertEquals(before, fixture.now(), "nothing to wait for");
     }
 
     private void putChallenge(ObjectRef ref, String issuer, Map<String, Object> dns01) {
         put(ref, ref.name(), "order", Map.of());
-        Map<String, Object> content = new HashMap<>(objects.get(ref).content());
-        content.put(
-                "spec",
-                Map.of(
-                        "dnsName",
-                        "home.example.com",
-                        "issuerRef",
-                        Map.of("name", issuer),
-                        "solver",
-                        Map.of("dns01", dns01)));
-        objects.put(ref, new LiveObject(ref, content));
-    }
-
-    private StepContext context() {
-        return port(
-                StepContext.class,
-                (name, arguments) -> switch (name) {
-                    case "now" -> now;
-                    case "sleep" -> {
-                        now = now.plus((Duration) arguments[0]);
-                        onPause.run();
-                        yield null;
-                    }
-                    default -> null;
-                },
-                "now");
+        fixture.patch(
+                ref, Map.of("spec", Map.of("issuerRef", Map.of("name", issuer), "solver", Map.of("dns01", dns01))));
     }
 }

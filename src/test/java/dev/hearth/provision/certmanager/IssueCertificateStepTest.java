@@ -1,25 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.certmanager;
 
-import static dev.hearth.provision.context.FakePorts.port;
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.PrivateCaManifests;
-import dev.hearth.provision.context.FakeCluster;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
-import java.util.HashMap;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
+import dev.hearth.simulator.fixture.StubGitOpsRepository;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,13 +36,13 @@ class IssueCertificateStepTest {
             0);
     private static final Set<ObjectRef> BOTH =
             Set.of(PrivateCaManifests.SELF_SIGNED_ISSUER, PrivateCaManifests.CERTIFICATE);
-    private final FakeCluster cluster = new FakeCluster();
+    private final StepFixture cluster = StepFixture.withVip(1);
 
     @Test
     void restartsFailedIssuanceUnlessUserRemovedFile() throws Exception {
+        cluster.startDeployment("cert-manager", "cert-manager-webhook");
         DESIRED.manifests().forEach(cluster::put);
-        cluster.objects.put(
-                ArgoCdManifests.application("root"), new LiveObject(ArgoCdManifests.application("root"), Map.of()));
+        cluster.put(ArgoCdManifests.application("root"), Map.of());
         put(
                 PrivateCaManifests.SECRET,
                 "metadata",
@@ -57,19 +56,22 @@ class IssueCertificateStepTest {
         put(PrivateCaManifests.SELF_SIGNED_ISSUER, "status", readyStatus("True", "Done"));
         put(PrivateCaManifests.CERTIFICATE, "status", readyStatus("True", "Done"));
         assertInstanceOf(ProbeResult.Drifted.class, step(Set.of()).probe(cluster));
-        assertInstanceOf(ProbeResult.Satisfied.class, step(BOTH).probe(cluster), "nobody could mend it");
+        assertInstanceOf(
+                ProbeResult.Satisfied.class,
+                step(BOTH).probe(cluster),
+                "an object that was removed from Git cannot be repaired");
 
         put(PrivateCaManifests.SELF_SIGNED_ISSUER, "status", readyStatus("False", "ErrInitIssuer"));
         step(BOTH).apply(cluster);
-        assertTrue(cluster.objects.keySet().containsAll(BOTH));
+        assertTrue(BOTH.stream().allMatch(cluster::exists));
         step(Set.of()).apply(cluster);
-        assertEquals(BOTH, cluster.applied.stream().map(KubernetesManifest::ref).collect(Collectors.toSet()));
+        assertEquals(
+                BOTH, cluster.apis.applied.stream().map(KubernetesManifest::ref).collect(Collectors.toSet()));
 
-        BOTH.forEach(cluster.objects::remove);
+        BOTH.forEach(cluster::remove);
         assertEquals(
                 DESIRED.manifests().size() + " objects, 2 as in Git",
-                assertInstanceOf(ProbeResult.Satisfied.class, step(BOTH).probe(cluster))
-                        .evidence());
+                evidenceOf(step(BOTH).probe(cluster)));
     }
 
     /** Returns a status whose renewal is long overdue. */
@@ -84,19 +86,16 @@ class IssueCertificateStepTest {
     }
 
     private void put(ObjectRef ref, String key, Map<String, Object> value) {
-        Map<String, Object> content =
-                new HashMap<>(cluster.get(ref).map(LiveObject::content).orElse(Map.of()));
-        content.put(key, value);
-        cluster.objects.put(ref, new LiveObject(ref, content));
+        cluster.patch(ref, Map.of(key, value));
     }
 
     private IssueCertificateStep step(Set<ObjectRef> removed) {
-        GitOpsRepository gitOps =
-                port(GitOpsRepository.class, (name, arguments) -> name.equals("removed") ? removed : Map.of());
+        StubGitOpsRepository gitOps = new StubGitOpsRepository(cluster);
+        removed.forEach(ref -> gitOps.fileStates.put(ref, GitOpsRepository.FileState.USER_MODIFIED));
         return new IssueCertificateStep(
                 StepInfos.onCluster(PlatformStepIds.PRIVATE_CA, "cert-manager", RetryPolicy.immediate("it"), List.of()),
                 DESIRED,
-                FakeCluster.spec(new ClusterDraft.Recovery("", "", "")),
+                ClusterSpecs.servers(1),
                 cluster.ports().withGitOps(gitOps));
     }
 }

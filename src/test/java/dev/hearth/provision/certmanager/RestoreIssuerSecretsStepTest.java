@@ -21,10 +21,11 @@ import dev.hearth.manifest.PrivateCaManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.provision.context.FakeCluster;
 import dev.hearth.provision.recovery.OpenedRecoveryKit;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +35,14 @@ import org.junit.jupiter.api.Test;
 class RestoreIssuerSecretsStepTest {
     private static final Path OLD_KIT = Path.of("/media/stick/old.kit.age");
     private static final KubernetesManifest ACCOUNT = account("cert-manager", "letsencrypt-production-account");
-    private final FakeCluster cluster = new FakeCluster();
+    private final StepFixture cluster = StepFixture.withVip(1);
+    private Path kit = OLD_KIT;
 
     @BeforeEach
     void createKit() {
-        cluster.kits.put(
+        cluster.putKit(
                 OLD_KIT,
+                "old",
                 Map.of(
                         OpenedRecoveryKit.ISSUERS,
                         Secret.of(ACCOUNT.yaml() + "---\n"
@@ -60,11 +63,11 @@ class RestoreIssuerSecretsStepTest {
         step.apply(cluster);
         assertEquals(
                 List.of(ACCOUNT.ref()),
-                cluster.applied.stream().map(KubernetesManifest::ref).toList(),
-                "that of an issuer of the owner's has no namespace yet");
+                cluster.apis.appliedRefs(),
+                "the namespace of the user's own issuer does not exist yet");
         assertEquals(
                 YamlDocuments.mutableContent(ACCOUNT).get("data"),
-                cluster.objects.get(ACCOUNT.ref()).content().get("data"));
+                cluster.stored(ACCOUNT.ref()).content().get("data"));
         assertFalse(cluster.log.toString().contains("canary"));
     }
 
@@ -75,10 +78,13 @@ class RestoreIssuerSecretsStepTest {
                                 + AcmeIssuerManifests.PRODUCTION.name() + "}\n")
                         .getFirst()));
         assertInstanceOf(ProbeResult.Satisfied.class, step().probe(cluster));
-        cluster.objects.clear();
-        cluster.secrets.clear();
-        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(cluster), "restored long ago");
-        assertTrue(cluster.applied.isEmpty());
+        cluster.remove(AcmeIssuerManifests.PRODUCTION);
+        cluster.secrets.remove(SecretRef.restorePassphrase());
+        assertInstanceOf(
+                ProbeResult.Satisfied.class,
+                step().probe(cluster),
+                "without a passphrase, the kit is assumed to have been restored earlier");
+        assertTrue(cluster.apis.applied.isEmpty());
     }
 
     /** A CA whose weekly limit is exhausted still registers the cluster's account. */
@@ -86,8 +92,9 @@ class RestoreIssuerSecretsStepTest {
     void restoresMissingCertificate() throws Exception {
         KubernetesManifest certificate = SealedSecretsManifests.plainSecret(
                 TraefikManifests.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
-        cluster.kits.put(
+        cluster.putKit(
                 OLD_KIT,
+                "old",
                 Map.of(
                         OpenedRecoveryKit.ISSUERS,
                         Secret.of(ACCOUNT.yaml()),
@@ -99,9 +106,8 @@ class RestoreIssuerSecretsStepTest {
                         .getFirst()));
         step().apply(cluster);
         assertEquals(
-                List.of(TraefikManifests.namespace().ref(), TraefikManifests.CERTIFICATE),
-                cluster.applied.stream().map(KubernetesManifest::ref).toList());
-        cluster.kits.clear();
+                List.of(TraefikManifests.namespace().ref(), TraefikManifests.CERTIFICATE), cluster.apis.appliedRefs());
+        kit = Path.of("/media/stick/missing.kit.age");
         assertInstanceOf(ProbeResult.Satisfied.class, step().probe(cluster));
     }
 
@@ -110,34 +116,33 @@ class RestoreIssuerSecretsStepTest {
     void restoresPrivateCaWithoutItsCertificates() throws Exception {
         KubernetesManifest authority = SealedSecretsManifests.plainSecret(
                 PrivateCaManifests.SECRET, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
-        cluster.kits.put(
+        cluster.putKit(
                 OLD_KIT,
+                "old",
                 Map.of(
                         OpenedRecoveryKit.ISSUERS,
                         Secret.of(authority.yaml()),
                         OpenedRecoveryKit.CERTIFICATE,
                         Secret.of(account("traefik", "wildcard-tls").yaml())));
         step(PrivateCaManifests.ISSUER).apply(cluster);
-        assertEquals(
-                List.of(PrivateCaManifests.SECRET),
-                cluster.applied.stream().map(KubernetesManifest::ref).toList());
+        assertEquals(List.of(PrivateCaManifests.SECRET), cluster.apis.appliedRefs());
     }
 
     @Test
     void ignoresOrRejectsOtherObjectsInUntrustedKit() throws Exception {
         KubernetesManifest certificate = SealedSecretsManifests.plainSecret(
                 TraefikManifests.CERTIFICATE, "kubernetes.io/tls", Map.of(), Map.of("tls.key", Secret.of("canary")));
-        cluster.kits.put(
+        cluster.putKit(
                 OLD_KIT,
+                "old",
                 Map.of(
                         OpenedRecoveryKit.CERTIFICATE,
                         Secret.of(certificate.yaml() + "---\n"
                                 + account("kube-system", "k3s-serving").yaml())));
         step().apply(cluster);
         assertEquals(
-                List.of(TraefikManifests.namespace().ref(), TraefikManifests.CERTIFICATE),
-                cluster.applied.stream().map(KubernetesManifest::ref).toList());
-        cluster.kits.put(OLD_KIT, Map.of(OpenedRecoveryKit.ISSUERS, Secret.of(ACCOUNT.yaml() + """
+                List.of(TraefikManifests.namespace().ref(), TraefikManifests.CERTIFICATE), cluster.apis.appliedRefs());
+        cluster.putKit(OLD_KIT, "old", Map.of(OpenedRecoveryKit.ISSUERS, Secret.of(ACCOUNT.yaml() + """
                 ---
                 apiVersion: apps/v1
                 kind: DaemonSet
@@ -148,7 +153,7 @@ class RestoreIssuerSecretsStepTest {
                 assertThrows(ProblemException.class, () -> step().apply(cluster))
                         .problem()
                         .code());
-        assertEquals(2, cluster.applied.size());
+        assertEquals(2, cluster.apis.applied.size());
     }
 
     private RestoreIssuerSecretsStep step() {
@@ -160,8 +165,8 @@ class RestoreIssuerSecretsStepTest {
                 StepInfos.onCluster(
                         PlatformStepIds.ACME_ACCOUNTS, "cert-manager", RetryPolicy.immediate("it"), List.of()),
                 issuer,
-                OLD_KIT,
-                FakeCluster.spec(new ClusterDraft.Recovery("/home/me/home.kit.age", "desk", OLD_KIT.toString())),
+                kit,
+                ClusterSpecs.withRecovery(new ClusterDraft.Recovery("/home/me/home.kit.age", "desk", kit.toString())),
                 cluster.ports(),
                 cluster.recoveryStorage(Path.of("home")));
     }

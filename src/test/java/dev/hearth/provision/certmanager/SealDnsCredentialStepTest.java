@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearth.adapter.storage.InMemorySecretStore;
-import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.secret.Secret;
@@ -16,22 +14,23 @@ import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.manifest.AcmeIssuerManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
-import dev.hearth.provision.context.FakeCluster;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SealDnsCredentialStepTest {
     private static final DnsProvider PROVIDER = new DnsProvider.Cloudflare();
-    private final FakeCluster cluster = new FakeCluster();
+    private final StepFixture cluster = StepFixture.withVip(1);
     private final InMemorySecretStore secrets = new InMemorySecretStore();
     private final SealDnsCredentialStep step = new SealDnsCredentialStep(
             StepInfos.onCluster(PlatformStepIds.DNS_CREDENTIAL, "cert-manager", RetryPolicy.immediate("it"), List.of()),
             PROVIDER,
             secrets,
-            FakeCluster.spec(new ClusterDraft.Recovery("", "", "")),
+            ClusterSpecs.servers(1),
             cluster.ports());
 
     /** The keychain holds an old credential, and the cluster's has been rotated since. */
@@ -42,11 +41,8 @@ class SealDnsCredentialStepTest {
                 "SealedSecret",
                 AcmeIssuerManifests.CREDENTIAL.namespace(),
                 AcmeIssuerManifests.CREDENTIAL.name());
-        cluster.objects.put(
-                sealed,
-                new LiveObject(
-                        sealed,
-                        Map.of("status", Map.of("conditions", List.of(Map.of("type", "Synced", "status", "True"))))));
+        cluster.put(
+                sealed, Map.of("status", Map.of("conditions", List.of(Map.of("type", "Synced", "status", "True")))));
         cluster.put(SealedSecretsManifests.plainSecret(
                 AcmeIssuerManifests.CREDENTIAL,
                 "Opaque",
@@ -59,7 +55,7 @@ class SealDnsCredentialStepTest {
             assertThrows(
                     MissingOutputException.class,
                     () -> step.probe(cluster),
-                    "it is sealed, which takes the keys of an earlier step");
+                    "an entered credential is sealed, which needs the keys from an earlier step");
         }
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
@@ -20,12 +19,9 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.execution.Engine;
 import dev.hearth.engine.execution.InMemoryJournal;
 import dev.hearth.engine.execution.RunHandle;
-import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.Step;
-import dev.hearth.engine.plan.StepContext;
-import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunLimits;
@@ -33,7 +29,6 @@ import dev.hearth.port.DnsApi;
 import dev.hearth.port.DnsCredentialTester;
 import dev.hearth.preflight.DnsCredentialVerifier;
 import dev.hearth.provision.context.ExternalServices;
-import dev.hearth.provision.context.FakeCluster;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.step.DelegatingStep;
@@ -42,6 +37,8 @@ import dev.hearth.sealing.SealingKey;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.clock.AcceleratedClock;
 import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import dev.hearth.support.VerificationCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -74,7 +71,7 @@ class TestDnsCredentialStepTest {
     Path folder;
 
     private SimulatedHomelab homelab;
-    private final RecordingContext context = new RecordingContext();
+    private final StepFixture context = StepFixture.withEmptyNodes();
     private final List<DnsCredentialTester.Request> requests = new ArrayList<>();
 
     @BeforeEach
@@ -99,8 +96,8 @@ class TestDnsCredentialStepTest {
                 step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT).probe(context));
         assertEquals("letsencrypt.org", requests.getFirst().caaIdentifier());
         assertTrue(
-                context.lines.stream().anyMatch(line -> line.contains("ns2.provider.example after ")),
-                context.lines::toString);
+                context.log.stream().anyMatch(line -> line.contains("ns2.provider.example after ")),
+                context.log::toString);
     }
 
     @Test
@@ -239,40 +236,8 @@ class TestDnsCredentialStepTest {
         return new TestDnsCredentialStep(
                 "home.example.com",
                 new CertificateSource.Acme(null, provider, servers),
-                FakeCluster.spec(new ClusterDraft.Recovery("", "", "")),
-                new FakeCluster().ports(),
+                ClusterSpecs.servers(1),
+                context.ports(),
                 services);
-    }
-
-    private static final class RecordingContext implements StepContext {
-        private final List<String> lines = new ArrayList<>();
-
-        @Override
-        public <T> Optional<T> find(OutputKey<T> key) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void requireSucceeded(StepId earlier) {}
-
-        @Override
-        public void sleep(java.time.Duration time) {
-            throw new UnsupportedOperationException("no step here waits in the middle");
-        }
-
-        @Override
-        public boolean wasApplied() {
-            return false;
-        }
-
-        @Override
-        public void reportProgress(double fraction, String note) {
-            lines.add(note);
-        }
-
-        @Override
-        public void log(String line) {
-            lines.add(line);
-        }
     }
 }

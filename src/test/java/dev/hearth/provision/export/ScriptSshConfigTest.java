@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.export;
 
-import static dev.hearth.provision.context.FakePorts.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.NodeRole;
@@ -10,6 +9,8 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.RemoteHosts;
+import dev.hearth.simulator.fixture.ForwardingRemoteHosts;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -25,10 +26,12 @@ class ScriptSshConfigTest {
                 new SshAccess("192.168.5.11", 22, "pi", key, null, jump),
                 Ipv4.of("192.168.5.11"),
                 null);
-        RemoteHosts pinned = port(
-                RemoteHosts.class,
-                (name, arguments) -> List.of(((SshAccess) arguments[0]).host() + " ssh-ed25519 AAAA"),
-                "knownHostsLines");
+        RemoteHosts pinned = new ForwardingRemoteHosts(StepFixture.withEmptyNodes().hosts) {
+            @Override
+            public List<String> knownHostsLines(SshAccess access) {
+                return List.of(access.host() + " ssh-ed25519 AAAA");
+            }
+        };
         ScriptSshConfig settings = ScriptSshConfig.of(List.of(node), pinned);
 
         assertEquals("""

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -8,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -20,8 +21,8 @@ import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.node.K3sConfig;
 import dev.hearth.node.K3sFlags;
+import dev.hearth.node.K3sPaths;
 import dev.hearth.port.ArtifactRepository;
-import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.Components;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.InstallContext;
@@ -30,23 +31,25 @@ import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.k3s.config.AdoptedClusterRules;
 import dev.hearth.provision.k3s.config.NodeConfigs;
 import dev.hearth.simulator.SimulatorFixtures;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Covers two adopted servers and a third that joins them. */
 class AdoptedClusterStepsTest {
-    private final ClusterSpec spec = FakeControlPlane.spec(2);
-    private final FakeControlPlane fake = new FakeControlPlane();
+    private final ClusterSpec spec = ClusterSpecs.adopted(2, ClusterSpecs.VIP);
+    private final StepFixture fixture = StepFixture.withVip(3);
 
     @BeforeEach
     void setUpAdoptedCluster() throws Exception {
-        fake.with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(spec.firstServer(), true));
-        fake.withFacts(1, "old.unit=k3s active\nold.config=foreign\nold.data=server\n")
+        fixture.with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(spec.firstServer(), true));
+        fixture.withFacts(1, "old.unit=k3s active\nold.config=foreign\nold.data=server\n")
                 .withFacts(2, "old.unit=k3s active\nold.config=foreign\nold.data=server\n")
                 .withFacts(3, "");
     }
@@ -64,12 +67,12 @@ class AdoptedClusterStepsTest {
         assertTrue(ids.contains("node3/config") && ids.contains("node3/install"), ids.toString());
         assertFalse(
                 ids.contains("cluster/kube-vip") || ids.contains("cluster/service-lb"),
-                "what announces the address is theirs");
+                "the adopted cluster announces its own VIP");
     }
 
     @Test
     void joiningServerCopiesClusterSettings() {
-        fake.with(
+        fixture.with(
                 OutputKeys.ADOPTED_SETTINGS,
                 K3sFlags.ofArguments(List.of(
                         "server",
@@ -87,7 +90,7 @@ class AdoptedClusterStepsTest {
                         "k3s.lan",
                         "--node-label",
                         "rack=cellar")));
-        K3sConfig config = NodeConfigs.of(spec, spec.nodes().getLast(), fake);
+        K3sConfig config = NodeConfigs.of(spec, spec.nodes().getLast(), fixture);
         assertEquals("10.9.0.0/16", config.values().get("cluster-cidr"));
         assertEquals("traefik", config.values().get("disable"));
         assertEquals("true", config.values().get("secrets-encryption"));
@@ -102,40 +105,42 @@ class AdoptedClusterStepsTest {
     /** Otherwise agents that join through it would be rejected. k3s requires the same value on all servers. */
     @Test
     void joiningServerCopiesAgentToken() {
-        fake.with(OutputKeys.ADOPTED_SETTINGS, K3sFlags.none());
+        fixture.with(OutputKeys.ADOPTED_SETTINGS, K3sFlags.none());
         assertFalse(
-                NodeConfigs.of(spec, spec.nodes().getLast(), fake).values().containsKey("agent-token"),
-                "theirs have none");
-        fake.with(OutputKeys.AGENT_TOKEN, Secret.of("theirs"));
+                NodeConfigs.of(spec, spec.nodes().getLast(), fixture).values().containsKey("agent-token"),
+                "the adopted servers have no agent token");
+        fixture.with(OutputKeys.AGENT_TOKEN, Secret.of("theirs"));
         assertEquals(
                 "theirs",
-                NodeConfigs.of(spec, spec.nodes().getLast(), fake).values().get("agent-token"));
+                NodeConfigs.of(spec, spec.nodes().getLast(), fixture).values().get("agent-token"));
     }
 
     @Test
     void reportsOfflineAdoptedNodeWithoutStartingIt() throws Exception {
-        fake.members =
-                List.of(FakeControlPlane.member("node1", true, true), FakeControlPlane.member("node2", false, true));
+        fixture.apis.setCondition("node2", "Ready", "False");
         assertInstanceOf(
-                ProbeResult.Satisfied.class, new JoinNodeStep(spec, spec.nodes().getFirst(), fake.ports()).probe(fake));
+                ProbeResult.Satisfied.class,
+                new JoinNodeStep(spec, spec.nodes().getFirst(), fixture.ports()).probe(fixture));
         ProbeResult.Impossible offline = assertInstanceOf(
                 ProbeResult.Impossible.class,
-                new JoinNodeStep(spec, spec.nodes().get(1), fake.ports()).probe(fake));
+                new JoinNodeStep(spec, spec.nodes().get(1), fixture.ports()).probe(fixture));
         assertEquals(ProblemCode.ADOPTED_NODE_AWAY, offline.problem().code());
-        fake.responses.put("unit-state k3s", FakeControlPlane.unitState("inactive"));
+        fixture.stopK3s("node1", "node2", "node3");
         assertEquals(
                 ProblemCode.ADOPTED_NODE_AWAY,
                 assertInstanceOf(
                                 ProbeResult.Impossible.class,
-                                new StartServerStep(spec, SimulatorFixtures.RELEASES, fake.ports()).probe(fake))
+                                new StartServerStep(spec, SimulatorFixtures.RELEASES, fixture.ports()).probe(fixture))
                         .problem()
                         .code());
-        assertFalse(fake.commands.stream().anyMatch(command -> command.contains("start")), fake.commands.toString());
+        assertFalse(
+                fixture.hosts.commands.stream().anyMatch(command -> command.contains("start")),
+                fixture.hosts.commands.toString());
     }
 
     @Test
     void joiningNodeGetsRunningVersion() throws Exception {
-        fake.responses.put("k3s-version /usr/local/bin/k3s", "v1.34.2+k3s1\n");
+        installK3s("v1.34.2+k3s1");
         Releases.K3s planned = releaseAt("https://github.com/k3s-io/k3s/releases/download/v1.36.3%2Bk3s1/");
         assertEquals(
                 new ReleaseFile(
@@ -143,51 +148,58 @@ class AdoptedClusterStepsTest {
                         "https://github.com/k3s-io/k3s/releases/download/v1.34.2%2Bk3s1/k3s",
                         null,
                         "https://github.com/k3s-io/k3s/releases/download/v1.34.2%2Bk3s1/sha256sum-amd64.txt"),
-                new JoinVersionSelector(spec, planned, fake.ports())
-                        .select(fake)
+                new JoinVersionSelector(spec, planned, fixture.ports())
+                        .select(fixture)
                         .binary()
                         .get(Arch.AMD64));
         assertEquals("k3s v1.34.2+k3s1 (amd64)", plannedDownload(planned));
-        fake.responses.put("sum-file /usr/local/bin/k3s", "ab".repeat(32));
-        fake.with(
+
+        fixture.with(
                 OutputKeys.binary(Arch.AMD64),
                 new ArtifactRepository.CachedFile(
                         Path.of("k3s"), "cd".repeat(32), 175_000_000, ArtifactRepository.ChecksumSource.PUBLISHED));
         assertInstanceOf(
                 ProbeResult.Needed.class,
-                new UploadK3sStep(spec, spec.nodes().getLast(), planned, fake.ports()).probe(fake),
-                "another minor than the planned one is in nobody's way");
+                new UploadK3sStep(spec, spec.nodes().getLast(), planned, fixture.ports()).probe(fixture),
+                "a minor version other than the planned one does not block the upload");
         assertEquals(
                 "v1.34.2+k3s1",
-                new JoinVersionSelector(FakeControlPlane.spec(), planned, fake.ports())
-                        .select(fake)
+                new JoinVersionSelector(ClusterSpecs.servers(3), planned, fixture.ports())
+                        .select(fixture)
                         .version(),
-                "no other minor joins a cluster of Hearth's own");
-        fake.responses.put("k3s-version /usr/local/bin/k3s", "v1.36.1+k3s1\n");
+                "a cluster that Hearth created also keeps its minor version");
+        installK3s("v1.36.1+k3s1");
         assertEquals(
                 planned,
-                new JoinVersionSelector(FakeControlPlane.spec(), planned, fake.ports()).select(fake),
-                "an upgrade brings the patch to the others");
+                new JoinVersionSelector(ClusterSpecs.servers(3), planned, fixture.ports()).select(fixture),
+                "a newer patch may join, because an upgrade updates the other nodes");
     }
 
     @Test
     void needsUrlOfRunningVersionOnlyForJoiningNode() throws Exception {
         Releases.K3s unversionedMirror = releaseAt("https://nas.home.arpa/");
-        fake.responses.put("k3s-version /usr/local/bin/k3s", "v1.34.2+k3s1\n");
+        installK3s("v1.34.2+k3s1");
         assertEquals(
                 ProblemCode.ADOPTED_OTHER_VERSION,
                 assertThrows(ProblemException.class, () -> plannedDownload(unversionedMirror))
                         .problem()
                         .code());
-        fake.responses.put("k3s-version /usr/local/bin/k3s", "v1.36.3+k3s1\n");
+        installK3s("v1.36.3+k3s1");
         assertEquals("k3s v1.36.3+k3s1 (amd64)", plannedDownload(unversionedMirror));
-        fake.responses.put("k3s-version /usr/local/bin/k3s", "v1.34.2+k3s1\n");
-        fake.withFacts(3, "old.config=home\nold.data=server\n");
-        assertEquals("k3s v1.36.3+k3s1 (amd64)", plannedDownload(unversionedMirror), "it has joined");
+        installK3s("v1.34.2+k3s1");
+        fixture.withFacts(3, "old.config=home\nold.data=server\n");
+        assertEquals("k3s v1.36.3+k3s1 (amd64)", plannedDownload(unversionedMirror), "the node has already joined");
+    }
+
+    private void installK3s(String version) {
+        for (NodeSpec node : spec.nodes()) {
+            fixture.writeFile(node.name(), K3sPaths.BINARY, "k3s " + version);
+        }
     }
 
     private String plannedDownload(Releases.K3s planned) throws Exception {
-        return assertInstanceOf(ProbeResult.Needed.class, new DownloadK3sStep(spec, planned, fake.ports()).probe(fake))
+        return assertInstanceOf(
+                        ProbeResult.Needed.class, new DownloadK3sStep(spec, planned, fixture.ports()).probe(fixture))
                 .changes()
                 .getFirst()
                 .subject();
@@ -210,35 +222,37 @@ class AdoptedClusterStepsTest {
     /** The adopted servers have left, so the plan looks like that of a cluster that Hearth created. */
     @Test
     void detectsImportedClusterWithoutAdoptedServer() throws Exception {
-        ClusterSpec undeclared = FakeControlPlane.spec();
+        ClusterSpec undeclared = ClusterSpecs.servers(3);
         String joined =
                 "# hearth-cluster: home\ncluster-cidr: \"10.9.0.0/16\"\ndisable: [\"servicelb\", \"traefik\"]\ntls-san: [\"192.168.5.200\"]\n";
-        fake.withFacts(1, "old.config=home\nold.data=server\n").withFacts(2, "old.config=home\nold.data=server\n");
-        fake.responses.put("read-file /etc/rancher/k3s/config.yaml", joined);
+        fixture.withFacts(1, "old.config=home\nold.data=server\n").withFacts(2, "old.config=home\nold.data=server\n");
+        fixture.writeFile("node1", K3sPaths.CONFIG, joined);
+        fixture.writeFile("node2", K3sPaths.CONFIG, joined);
         ProbeResult.Impossible blocked = assertInstanceOf(
-                ProbeResult.Impossible.class, new DetectClusterStep(undeclared, fake.ports()).probe(fake));
+                ProbeResult.Impossible.class, new DetectClusterStep(undeclared, fixture.ports()).probe(fixture));
         assertEquals(Problem.blocking(ProblemCode.ADOPTED_UNSAID, Map.of("nodes", "node1, node2")), blocked.problem());
         assertInstanceOf(
                 ProbeResult.Satisfied.class,
-                new DetectClusterStep(FakeControlPlane.spec(1), fake.ports()).probe(fake),
-                "one is marked");
+                new DetectClusterStep(ClusterSpecs.adopted(1, ClusterSpecs.VIP), fixture.ports()).probe(fixture),
+                "one server is marked as adopted");
         for (String hearthConfig : List.of(
                 "# hearth-cluster: home\n",
                 joined + "write-kubeconfig-mode: \"0600\"\n",
                 joined + "etcd-arg: [\"heartbeat-interval=100\", \"election-timeout=1000\"]\n")) {
-            fake.responses.put("node2 read-file /etc/rancher/k3s/config.yaml", hearthConfig);
+            fixture.writeFile("node2", K3sPaths.CONFIG, hearthConfig);
             assertInstanceOf(
                     ProbeResult.Satisfied.class,
-                    new DetectClusterStep(undeclared, fake.ports()).probe(fake),
+                    new DetectClusterStep(undeclared, fixture.ports()).probe(fixture),
                     hearthConfig);
         }
-        fake.responses.put(
-                "node2 read-file /etc/rancher/k3s/config.yaml",
+        fixture.writeFile(
+                "node2",
+                K3sPaths.CONFIG,
                 joined + "etcd-arg: [\"heartbeat-interval=500\", \"election-timeout=5000\"]\n");
         assertInstanceOf(
                 ProbeResult.Impossible.class,
-                new DetectClusterStep(undeclared, fake.ports()).probe(fake),
-                "others write k3s's own timing down too");
+                new DetectClusterStep(undeclared, fixture.ports()).probe(fixture),
+                "other installers also set the default etcd timing explicitly");
     }
 
     @Test
@@ -259,7 +273,7 @@ class AdoptedClusterStepsTest {
     /** There is no VIP. The first server's own IP address is used, and nothing moves or announces it. */
     @Test
     void supportsApiAtServerAddress() throws Exception {
-        ClusterSpec withoutVip = FakeControlPlane.spec(2, "192.168.5.11");
+        ClusterSpec withoutVip = ClusterSpecs.adopted(2, "192.168.5.11");
         Plan plan = controlPlanePlan(withoutVip);
         List<String> ids =
                 plan.steps().stream().map(step -> step.info().id().value()).toList();
@@ -273,57 +287,47 @@ class AdoptedClusterStepsTest {
                 NodeConfigs.of(
                                 withoutVip,
                                 withoutVip.nodes().getLast(),
-                                fake.with(OutputKeys.ADOPTED_SETTINGS, K3sFlags.none()))
+                                fixture.with(OutputKeys.ADOPTED_SETTINGS, K3sFlags.none()))
                         .values()
                         .get("server"));
-        CheckNodeApiStep step = new CheckNodeApiStep(withoutVip, withoutVip.firstServer(), fake.ports());
-        ProblemCode code = assertInstanceOf(ProbeResult.Impossible.class, step.probe(fake))
+        fixture.stopK3s("node1");
+        CheckNodeApiStep step = new CheckNodeApiStep(withoutVip, withoutVip.firstServer(), fixture.ports());
+        ProblemCode code = assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture))
                 .problem()
                 .code();
         assertEquals(ProblemCode.API_NODE_SILENT, code);
-        fake.apiResponse = Optional.of(new LocalNetwork.ApiPingResult(true, List.of(), ""));
-        assertEquals(
-                "192.168.5.11 pong, node1",
-                assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fake)).evidence());
-        fake.members = List.of(
-                FakeControlPlane.member("node1", true, true),
-                FakeControlPlane.member("node2", true, true),
-                FakeControlPlane.member("node3", true, true));
-        String evidence = assertInstanceOf(
-                        ProbeResult.Satisfied.class,
-                        new VerifyClusterStep(withoutVip, List.of(), fake.ports()).probe(fake))
-                .evidence();
+        fixture.startK3s("node1");
+        fixture.advance(Duration.ofSeconds(20));
+        assertEquals("192.168.5.11 pong, node1", evidenceOf(step.probe(fixture)));
+
+        String evidence = evidenceOf(new VerifyClusterStep(withoutVip, List.of(), fixture.ports()).probe(fixture));
         assertEquals("3 Ready, 3 voters, API 192.168.5.11 of node1", evidence);
     }
 
     /** The data is in an external database. None is on the host, but no new cluster may be created there. */
     @Test
     void runningAdoptedServerCountsAsExistingCluster() throws Exception {
-        fake.withFacts(1, "old.unit=k3s active\n").withFacts(2, "old.unit=k3s active\n");
-        assertEquals(
-                "node1, node2",
-                assertInstanceOf(ProbeResult.Satisfied.class, new DetectClusterStep(spec, fake.ports()).probe(fake))
-                        .evidence());
+        fixture.withFacts(1, "old.unit=k3s active\n").withFacts(2, "old.unit=k3s active\n");
+        assertEquals("node1, node2", evidenceOf(new DetectClusterStep(spec, fixture.ports()).probe(fixture)));
     }
 
     /** {@code curl | sh} installs k3s with SQLite, so there is no etcd condition and no voter. */
     @Test
     void adoptedServerWithoutEtcdIsFullMember() throws Exception {
-        fake.members = List.of(
-                new KubernetesNode("node1", Map.of("Ready", "True"), List.of(), "v1", Map.of()),
-                new KubernetesNode("node3", Map.of("Ready", "True"), List.of(), "v1", Map.of()));
-        assertInstanceOf(ProbeResult.Satisfied.class, new AwaitServerReadyStep(spec, fake.ports()).probe(fake));
+        fixture.apis.hideEtcd();
+        assertInstanceOf(ProbeResult.Satisfied.class, new AwaitServerReadyStep(spec, fixture.ports()).probe(fixture));
         assertInstanceOf(
-                ProbeResult.Satisfied.class, new JoinNodeStep(spec, spec.firstServer(), fake.ports()).probe(fake));
+                ProbeResult.Satisfied.class,
+                new JoinNodeStep(spec, spec.firstServer(), fixture.ports()).probe(fixture));
         assertFalse(
-                NodeMembership.of(spec, spec.nodes().getLast(), fake.ports(), fake)
+                NodeMembership.of(spec, spec.nodes().getLast(), fixture.ports(), fixture)
                         .isComplete(),
-                "one that Hearth joins has yet to vote");
+                "a server that Hearth joins must become an etcd voter");
     }
 
     private Plan controlPlanePlan(ClusterSpec cluster) {
         InstallContext context = new InstallContext(
-                cluster, SimulatorFixtures.RELEASES, fake.ports(), null, List.of(), List.of(), List.of());
+                cluster, SimulatorFixtures.RELEASES, fixture.ports(), null, List.of(), List.of(), List.of());
         return Plan.of(
                 Components.ALL.planned(cluster, SimulatorFixtures.RELEASES).stream()
                         .filter(Component::isControlPlane)

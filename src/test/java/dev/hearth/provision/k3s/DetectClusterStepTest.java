@@ -8,10 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.DraftFixtures;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,24 +22,24 @@ class DetectClusterStepTest {
     /** A two-node cluster may have lost its third node. It already exists and must keep working. */
     @Test
     void requiresThreeNodesForHaArgoCdOnlyInNewCluster() throws Exception {
-        ClusterDraft three = DraftFixtures.validDraft()
+        ClusterDraft three = ClusterSpecs.draft(3, 0, ClusterSpecs.VIP)
                 .withPlatform(ClusterDraft.Platform.empty().withHighAvailability("yes"));
         ClusterSpec two = Objects.requireNonNull(
                 ClusterDraftValidator.validate(three.withNodes(three.nodes().subList(0, 2)))
                         .spec());
-        FakeControlPlane fake = new FakeControlPlane().withFacts(1, "").withFacts(2, "");
-        ProbeResult.Impossible blocked =
-                assertInstanceOf(ProbeResult.Impossible.class, new DetectClusterStep(two, fake.ports()).probe(fake));
+        StepFixture fixture = StepFixture.withServers(3).withFacts(1, "").withFacts(2, "");
+        ProbeResult.Impossible blocked = assertInstanceOf(
+                ProbeResult.Impossible.class, new DetectClusterStep(two, fixture.ports()).probe(fixture));
         assertEquals(ProblemCode.HIGH_AVAILABILITY_NODES, blocked.problem().code());
         assertInstanceOf(
                 ProbeResult.Satisfied.class,
                 new DetectClusterStep(
                                 Objects.requireNonNull(
                                         ClusterDraftValidator.validate(three).spec()),
-                                fake.withFacts(3, "").ports())
-                        .probe(fake));
-        fake.withFacts(1, "old.config=home\nold.data=server\n").withFacts(2, "old.config=home\nold.data=server\n");
-        assertInstanceOf(ProbeResult.Satisfied.class, new DetectClusterStep(two, fake.ports()).probe(fake));
+                                fixture.withFacts(3, "").ports())
+                        .probe(fixture));
+        fixture.withFacts(1, "old.config=home\nold.data=server\n").withFacts(2, "old.config=home\nold.data=server\n");
+        assertInstanceOf(ProbeResult.Satisfied.class, new DetectClusterStep(two, fixture.ports()).probe(fixture));
     }
 
     /**
@@ -54,13 +55,13 @@ class DetectClusterStepTest {
     })
     void reportsServerWhoseCaDiffersFromMajority(
             String first, String second, String third, ProblemCode code, String expectedNode) throws Exception {
-        FakeControlPlane fake = new FakeControlPlane()
+        StepFixture fixture = StepFixture.withServers(3)
                 .withFacts(1, surveyWithCa(first))
                 .withFacts(2, surveyWithCa(second))
                 .withFacts(3, third == null ? "" : surveyWithCa(third));
         Problem blocked = assertInstanceOf(
                         ProbeResult.Impossible.class,
-                        new DetectClusterStep(FakeControlPlane.spec(), fake.ports()).probe(fake))
+                        new DetectClusterStep(ClusterSpecs.servers(3), fixture.ports()).probe(fixture))
                 .problem();
         assertEquals(code, blocked.code());
         assertEquals(expectedNode, blocked.args().get("node"));

@@ -4,20 +4,11 @@ package dev.hearth.provision.k3s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.engine.plan.StepContext;
-import dev.hearth.port.CommandResult;
-import dev.hearth.port.RemoteHost;
-import dev.hearth.port.RemoteHosts;
-import dev.hearth.provision.context.StepPorts;
-import java.lang.reflect.Proxy;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Objects;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,7 +59,7 @@ class GatherFactsStepTest {
         assertInstanceOf(
                 ProbeResult.Satisfied.class,
                 probe(BARE.formatted("old.config=home\nold.name=node9\n")),
-                "k3s has not run under that name");
+                "k3s never ran under that node name");
     }
 
     private static ProbeResult probe(String survey) throws Exception {
@@ -76,33 +67,9 @@ class GatherFactsStepTest {
     }
 
     private static ProbeResult probe(String survey, boolean uninstalling) throws Exception {
-        RemoteHost host = stub(RemoteHost.class, new CommandResult(0, survey, ""));
-        StepPorts ports = new StepPorts(stub(RemoteHosts.class, host), null, null, null, null, Path.of("kubeconfig"));
-        ClusterSpec spec = spec();
-        return new GatherFactsStep(spec, spec.firstServer(), uninstalling, ports).probe(stub(StepContext.class, null));
-    }
-
-    /** Returns a stub that gives the same result for every call. */
-    private static <T> T stub(Class<T> port, Object result) {
-        return port.cast(Proxy.newProxyInstance(
-                port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> result));
-    }
-
-    private static ClusterSpec spec() {
-        ClusterDraft draft = ClusterDraft.empty()
-                .withName("home")
-                .withNodes(
-                        List.of(new ClusterDraft.Node("node1", "192.168.5.11", "", "", "", ClusterDraft.Ssh.empty())))
-                .withNetwork(new ClusterDraft.Network(
-                        "192.168.5.0/24",
-                        "192.168.5.1",
-                        "192.168.5.1",
-                        "192.168.5.100-192.168.5.150",
-                        "192.168.5.200",
-                        "192.168.5.201-192.168.5.220",
-                        "192.168.5.201",
-                        ""))
-                .withSsh(new ClusterDraft.Ssh("homelab", "", "agent", "", "none", ""));
-        return Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec());
+        StepFixture fixture = StepFixture.withEmptyNodes();
+        fixture.hosts.stub("survey", survey);
+        ClusterSpec spec = ClusterSpecs.servers(1);
+        return new GatherFactsStep(spec, spec.firstServer(), uninstalling, fixture.ports()).probe(fixture);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
+import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -12,38 +13,39 @@ import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.StepLock;
 import dev.hearth.engine.plan.UnmetDependencyException;
 import dev.hearth.provision.step.StepIds;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Covers when a server counts as joined, and the join order. */
 class JoinNodeStepTest {
-    private final FakeControlPlane fake = new FakeControlPlane();
-    private final List<NodeSpec> nodes = FakeControlPlane.spec().nodes();
+    private final StepFixture fixture = StepFixture.withVip(3);
+    private final List<NodeSpec> nodes = ClusterSpecs.servers(3).nodes();
 
     @BeforeEach
     void setUpRunningServers() throws Exception {
-        fake.withFacts(1, "").withFacts(2, "").withFacts(3, "");
-        fake.responses.put("unit-state k3s", FakeControlPlane.unitState("active"));
+        fixture.withFacts(1, "").withFacts(2, "").withFacts(3, "");
     }
 
     private JoinNodeStep step(int node) {
-        return new JoinNodeStep(FakeControlPlane.spec(), nodes.get(node - 1), fake.ports());
+        return new JoinNodeStep(ClusterSpecs.servers(3), nodes.get(node - 1), fixture.ports());
     }
 
     @Test
     void requiresReadyVoterWithRunningService() throws Exception {
-        fake.members = List.of(FakeControlPlane.member("node3", true, true));
-        assertInstanceOf(ProbeResult.Satisfied.class, step(3).probe(fake));
-        fake.members = List.of(FakeControlPlane.member("node3", true, false));
+        setThirdServer("True", "True");
+        assertInstanceOf(ProbeResult.Satisfied.class, step(3).probe(fixture));
+        setThirdServer("True", "False");
         assertEquals(
-                "k3s active (x), Ready=True EtcdIsVoter=False",
-                assertInstanceOf(ProbeResult.Needed.class, step(3).probe(fake)).reason());
-        fake.members = List.of(FakeControlPlane.member("node3", false, true));
-        assertInstanceOf(ProbeResult.Needed.class, step(3).probe(fake));
-        fake.members = List.of(FakeControlPlane.member("node3", true, true));
-        fake.responses.put("unit-state k3s", FakeControlPlane.unitState("inactive"));
-        assertInstanceOf(ProbeResult.Needed.class, step(3).probe(fake));
+                "k3s active (running), Ready=True EtcdIsVoter=False",
+                reasonOf(ProbeResult.Needed.class, step(3).probe(fixture)));
+        setThirdServer("False", "True");
+        assertInstanceOf(ProbeResult.Needed.class, step(3).probe(fixture));
+        setThirdServer("True", "True");
+        fixture.stopK3s("node3");
+        assertInstanceOf(ProbeResult.Needed.class, step(3).probe(fixture));
     }
 
     @Test
@@ -56,23 +58,32 @@ class JoinNodeStepTest {
 
     @Test
     void waitsForEarlierServerToBecomeVoter() throws Exception {
-        fake.failed.add(StepIds.join(nodes.get(1)));
+        fixture.apis.hideNode("node3");
+        fixture.failedSteps.add(StepIds.join(nodes.get(1)));
         assertEquals(
                 StepIds.join(nodes.get(1)),
-                assertThrows(UnmetDependencyException.class, () -> step(3).probe(fake))
+                assertThrows(UnmetDependencyException.class, () -> step(3).probe(fixture))
                         .rootFailure());
-        fake.members = List.of(FakeControlPlane.member("node3", true, true));
-        assertInstanceOf(ProbeResult.Satisfied.class, step(3).probe(fake), "what has joined has joined");
+        fixture.apis.reportNodes(all -> all);
+        assertInstanceOf(
+                ProbeResult.Satisfied.class,
+                step(3).probe(fixture),
+                "a server that has joined does not depend on the failed step");
     }
 
     @Test
     void doesNotWaitForOfflineServer() throws Exception {
-        FakeControlPlane firstOffline = new FakeControlPlane();
+        StepFixture firstOffline = StepFixture.withVip(2);
         firstOffline.withFacts(2, "").withFacts(3, "");
-        firstOffline.responses.put("unit-state k3s", FakeControlPlane.unitState("inactive"));
-        firstOffline.failed.add(StepIds.join(nodes.getFirst()));
+
+        firstOffline.failedSteps.add(StepIds.join(nodes.getFirst()));
         assertInstanceOf(
                 ProbeResult.Needed.class,
-                new JoinNodeStep(FakeControlPlane.spec(), nodes.get(2), firstOffline.ports()).probe(firstOffline));
+                new JoinNodeStep(ClusterSpecs.servers(3), nodes.get(2), firstOffline.ports()).probe(firstOffline));
+    }
+
+    private void setThirdServer(String ready, String voter) {
+        fixture.apis.setCondition("node3", "Ready", ready);
+        fixture.apis.setCondition("node3", "EtcdIsVoter", voter);
     }
 }

@@ -9,6 +9,8 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.RegistriesFile;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,64 +23,65 @@ class PrepareNodeStepTest {
     private static final String LOW = HIGH.replace("1024", "128");
     private static final String FILE =
             "# Written by Hearth: limits for many pods\nfs.inotify.max_user_instances = 512\n";
-    private final FakeControlPlane fake = new FakeControlPlane();
-    private final NodeSpec node1 = FakeControlPlane.spec().nodes().getFirst();
+    private final StepFixture fixture = StepFixture.withEmptyNodes();
+    private final NodeSpec node1 = ClusterSpecs.servers(3).nodes().getFirst();
 
     @BeforeEach
     void setUpSufficientLimits() throws Exception {
-        fake.withFacts(1, HIGH);
+        fixture.withFacts(1, HIGH);
     }
 
     private PrepareNodeStep step(boolean hasMirrors) {
-        return new PrepareNodeStep(node1, hasMirrors, fake.ports());
+        return new PrepareNodeStep(node1, hasMirrors, fixture.ports());
     }
 
     private List<String> changes(boolean hasMirrors) throws Exception {
-        return assertInstanceOf(ProbeResult.Needed.class, step(hasMirrors).probe(fake)).changes().stream()
+        return assertInstanceOf(ProbeResult.Needed.class, step(hasMirrors).probe(fixture)).changes().stream()
                 .map(PlannedChange::subject)
                 .toList();
     }
 
     @Test
     void loadsLimitsThatWereOnlyWritten() throws Exception {
-        fake.withFacts(1, LOW);
-        fake.responses.put("read-file " + K3sPaths.SYSCTL, FILE);
+        fixture.withFacts(1, LOW);
+        fixture.writeFile("node1", K3sPaths.SYSCTL, FILE);
         assertEquals(List.of(K3sPaths.SYSCTL), changes(false));
-        fake.applyCalled = true;
-        step(false).apply(fake);
+        fixture.applyCalled = true;
+        step(false).apply(fixture);
         assertEquals(
                 List.of("node1 write-file " + K3sPaths.SYSCTL, "node1 load-sysctl " + K3sPaths.SYSCTL),
                 modifyingCommands());
-        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fake));
+        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fixture));
     }
 
     @Test
     void keepsLimitAlreadyInFile() throws Exception {
-        fake.withFacts(1, HIGH.replace("1000000", "8192"));
-        fake.responses.put("read-file " + K3sPaths.SYSCTL, FILE);
-        step(false).apply(fake);
-        assertEquals(FILE + "fs.inotify.max_user_watches = 524288\n", fake.written.get(K3sPaths.SYSCTL));
+        fixture.withFacts(1, HIGH.replace("1000000", "8192"));
+        fixture.writeFile("node1", K3sPaths.SYSCTL, FILE);
+        step(false).apply(fixture);
+        assertEquals(FILE + "fs.inotify.max_user_watches = 524288\n", fixture.readFile("node1", K3sPaths.SYSCTL));
     }
 
     @Test
     void removesStaleMirrorsButKeepsForeignFile() throws Exception {
-        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fake));
-        fake.responses.put(
-                "read-file " + K3sPaths.REGISTRIES,
+        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fixture));
+        fixture.writeFile(
+                "node1",
+                K3sPaths.REGISTRIES,
                 RegistriesFile.render(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.1:5000"))))
                         .revealText());
-        assertInstanceOf(ProbeResult.Satisfied.class, step(true).probe(fake), "they are another step's");
+        assertInstanceOf(ProbeResult.Satisfied.class, step(true).probe(fixture), "another step manages the mirrors");
         assertEquals(List.of(K3sPaths.REGISTRIES), changes(false));
-        step(false).apply(fake);
+        step(false).apply(fixture);
         assertEquals(List.of("node1 write-file " + K3sPaths.REGISTRIES), modifyingCommands());
-        fake.responses.put("read-file " + K3sPaths.REGISTRIES, fake.written.get(K3sPaths.REGISTRIES));
-        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fake));
-        fake.responses.put("read-file " + K3sPaths.REGISTRIES, "mirrors:\n  docker.io:\n");
-        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fake));
+
+        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fixture));
+        fixture.writeFile("node1", K3sPaths.REGISTRIES, "mirrors:\n  docker.io:\n");
+        assertInstanceOf(ProbeResult.Satisfied.class, step(false).probe(fixture));
     }
 
     private List<String> modifyingCommands() {
-        return fake.commands.stream()
+        return fixture.hosts.commands.stream()
                 .filter(command -> !command.contains("read-file"))
                 .toList();
     }

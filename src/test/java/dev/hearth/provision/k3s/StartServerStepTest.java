@@ -2,74 +2,87 @@
 package dev.hearth.provision.k3s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
-import dev.hearth.node.K3sPaths;
+import dev.hearth.provision.context.StepPorts;
 import dev.hearth.simulator.SimulatorFixtures;
-import java.nio.file.Path;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Covers which servers start before the API server is ready: as many as etcd needs for quorum. */
 class StartServerStepTest {
     private static final String MEMBER = "old.data=server\nold.data=etcd\n";
-    private final FakeControlPlane fake = new FakeControlPlane();
-    private final StartServerStep step =
-            new StartServerStep(FakeControlPlane.spec(), SimulatorFixtures.RELEASES, fake.ports());
+    private final StepFixture fixture = StepFixture.withServers(3);
+    private final StartServerStep step = stepOn(fixture);
 
     @BeforeEach
     void setUpStoppedServers() throws Exception {
         for (int node = 1; node <= 3; node++) {
-            fake.withFacts(node, "old.unit=k3s inactive\n" + MEMBER);
+            fixture.withFacts(node, "old.unit=k3s inactive\n" + MEMBER);
         }
-        fake.responses.put("unit-state k3s", FakeControlPlane.unitState("inactive"));
+        fixture.stopK3s("node1", "node2", "node3");
     }
 
     @Test
     void startsAllStoppedMembersTogether() throws Exception {
         assertEquals(List.of("node1", "node2", "node3"), serversToStart());
-        step.apply(fake);
+        step.apply(fixture);
         assertEquals(
                 List.of("node1 start-unit k3s", "node2 start-unit k3s", "node3 start-unit k3s"),
-                fake.commands.stream()
+                fixture.hosts.commands.stream()
                         .filter(each -> each.contains("start-unit"))
                         .toList());
     }
 
     @Test
     void startsOthersWhenRunningServerLacksQuorum() throws Exception {
-        fake.withFacts(1, "old.unit=k3s active\n" + MEMBER);
-        fake.responses.put("node1 unit-state k3s", FakeControlPlane.unitState("active"));
-        fake.responses.put("read-file " + K3sPaths.KUBECONFIG, "kind: Config");
-        fake.unreachable.add("192.168.5.11");
-        assertEquals(List.of("node2", "node3"), serversToStart());
-        fake.unreachable.clear();
+        StepFixture withoutQuorum = withOnlyFirstServerRunning(3);
+        assertEquals(List.of("node2", "node3"), serversToStart(stepOn(withoutQuorum), withoutQuorum));
+
+        StepFixture restored = withOnlyFirstServerRunning(1);
         assertInstanceOf(
                 ProbeResult.Satisfied.class,
-                step.probe(fake),
-                "its API is ready: what the others have may be of before a restore");
+                stepOn(restored).probe(restored),
+                "the API server is ready, so the other servers' data may predate a restore");
+    }
+
+    private static StepFixture withOnlyFirstServerRunning(int etcdMembers) throws Exception {
+        StepFixture fixture = StepFixture.withServers(etcdMembers)
+                .withFacts(1, "old.unit=k3s active\n" + MEMBER)
+                .withFacts(2, "old.unit=k3s inactive\n" + MEMBER)
+                .withFacts(3, "old.unit=k3s inactive\n" + MEMBER);
+        fixture.stopK3s("node2", "node3");
+        return fixture;
+    }
+
+    private static StartServerStep stepOn(StepFixture fixture) {
+        return new StartServerStep(ClusterSpecs.servers(3), SimulatorFixtures.RELEASES, fixture.ports());
     }
 
     @Test
     void leavesThirdServerToJoinStepWhenQuorumIsMet() throws Exception {
-        fake.withFacts(2, "old.unit=k3s active\n" + MEMBER);
+        fixture.withFacts(2, "old.unit=k3s active\n" + MEMBER);
         assertEquals(List.of("node1"), serversToStart());
     }
 
     @Test
     void countsUnreachableServerAsOfflineMember() throws Exception {
-        FakeControlPlane two = new FakeControlPlane()
+        StepFixture two = StepFixture.withServers(3)
                 .withFacts(1, "old.unit=k3s inactive\n" + MEMBER)
                 .withFacts(2, "old.unit=k3s inactive\n" + MEMBER);
-        two.responses.put("unit-state k3s", FakeControlPlane.unitState("inactive"));
-        assertEquals(
-                List.of("node1", "node2"),
-                serversToStart(
-                        new StartServerStep(FakeControlPlane.spec(), SimulatorFixtures.RELEASES, two.ports()), two));
+        two.stopK3s("node1", "node2");
+        two.node("node3").powerOff();
+        assertEquals(List.of("node1", "node2"), serversToStart(stepOn(two), two));
     }
 
     /**
@@ -78,29 +91,43 @@ class StartServerStepTest {
      */
     @Test
     void newClusterArchivesPreviousKubeconfig() throws Exception {
-        step.apply(fake);
-        assertEquals(List.of(), fake.archivedKubeconfigs, "stopped is not gone");
-        assertEquals(Optional.empty(), fake.pinnedReleases);
+        StepPorts ports = fixture.ports();
+        Secret kubeconfig = fixture.kubeconfig();
+        ports.kubeconfigs().merge(ports.kubeconfig(), "home", kubeconfig);
+        Releases earlier = new Releases(
+                SimulatorFixtures.RELEASES.k3s(),
+                new Releases.KubeVip("v0.9.9", "kube-vip:v0.9.9"),
+                SimulatorFixtures.RELEASES.components());
+        fixture.homelab().pinReleases(earlier);
+
+        step.apply(fixture);
+        assertTrue(
+                ports.kubeconfigs().contains(ports.kubeconfig(), "home", kubeconfig), "a stopped cluster still exists");
+        assertEquals(earlier, ports.artifacts().loadReleases(DownloadSources.upstream()));
+
         for (int node = 1; node <= 3; node++) {
-            fake.withFacts(node, "");
+            fixture.withFacts(node, "");
         }
-        step.apply(fake);
-        assertEquals(List.of(Path.of("kubeconfig")), fake.archivedKubeconfigs);
-        assertEquals(Optional.of(SimulatorFixtures.RELEASES), fake.pinnedReleases, "nor its versions");
+        step.apply(fixture);
+        assertFalse(ports.kubeconfigs().contains(ports.kubeconfig(), "home", kubeconfig));
+        assertEquals(
+                SimulatorFixtures.RELEASES,
+                ports.artifacts().loadReleases(DownloadSources.upstream()),
+                "the earlier cluster's versions are not inherited");
     }
 
     @Test
     void doesNotStartServerThatNeverJoined() throws Exception {
-        fake.withFacts(2, "old.unit=k3s inactive\nold.data=server\n").withFacts(3, "");
+        fixture.withFacts(2, "old.unit=k3s inactive\nold.data=server\n").withFacts(3, "");
         assertEquals(List.of("node1"), serversToStart());
     }
 
     private List<String> serversToStart() throws Exception {
-        return serversToStart(step, fake);
+        return serversToStart(step, fixture);
     }
 
-    private static List<String> serversToStart(StartServerStep step, FakeControlPlane fake) throws Exception {
-        return assertInstanceOf(ProbeResult.Needed.class, step.probe(fake)).changes().stream()
+    private static List<String> serversToStart(StartServerStep step, StepFixture fixture) throws Exception {
+        return assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture)).changes().stream()
                 .map(PlannedChange::target)
                 .toList();
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
+import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,6 +16,8 @@ import dev.hearth.node.K3sPaths;
 import dev.hearth.provision.context.ExistingCluster;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.k3s.config.NodeConfigs;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,21 +27,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Covers which differences in a server's config count, when they are drift, and what a repair does. */
 class WriteK3sConfigStepTest {
-    private final FakeControlPlane fake = new FakeControlPlane();
-    private final NodeSpec node1 = FakeControlPlane.spec().nodes().getFirst();
+    private final StepFixture fixture = StepFixture.withServers(1);
+    private final NodeSpec node1 = ClusterSpecs.servers(3).nodes().getFirst();
     private String plannedConfig = "";
 
     @BeforeEach
     void setUpMember() throws Exception {
-        fake.withFacts(1, "old.config=home\nold.data=server\n");
+        fixture.withFacts(1, "old.config=home\nold.data=server\n");
         plannedConfig =
-                NodeConfigs.of(FakeControlPlane.spec(), node1, fake).render().revealText();
-        fake.responses.put("unit-state k3s", FakeControlPlane.unitState("active"));
+                NodeConfigs.of(ClusterSpecs.servers(3), node1, fixture).render().revealText();
     }
 
     private ProbeResult probe(String file) throws Exception {
-        fake.responses.put("read-file " + K3sPaths.CONFIG, file);
-        return new WriteK3sConfigStep(FakeControlPlane.spec(), node1, fake.ports()).probe(fake);
+        fixture.writeFile("node1", K3sPaths.CONFIG, file);
+        return new WriteK3sConfigStep(ClusterSpecs.servers(3), node1, fixture.ports()).probe(fixture);
     }
 
     @Test
@@ -54,8 +56,8 @@ class WriteK3sConfigStepTest {
         assertEquals(
                 List.of(PlannedChange.Verb.WRITE, PlannedChange.Verb.CREATE),
                 drifted.repair().stream().map(PlannedChange::verb).toList());
-        new WriteK3sConfigStep(FakeControlPlane.spec(), node1, fake.ports()).apply(fake);
-        List<String> writes = fake.commands.stream()
+        new WriteK3sConfigStep(ClusterSpecs.servers(3), node1, fixture.ports()).apply(fixture);
+        List<String> writes = fixture.hosts.commands.stream()
                 .filter(command -> !command.contains("unit-state") && !command.contains("read-file"))
                 .toList();
         assertEquals(
@@ -64,10 +66,10 @@ class WriteK3sConfigStepTest {
 
     @Test
     void writesWithoutRestartBeforeFirstStart() throws Exception {
-        fake.responses.put("unit-state k3s", FakeControlPlane.unitState("inactive"));
+        fixture.stopK3s("node1");
         assertInstanceOf(ProbeResult.Needed.class, probe(plannedConfig.replace("servicelb", "local-storage")));
-        new WriteK3sConfigStep(FakeControlPlane.spec(), node1, fake.ports()).apply(fake);
-        assertFalse(fake.commands.contains("node1 restart-unit k3s"));
+        new WriteK3sConfigStep(ClusterSpecs.servers(3), node1, fixture.ports()).apply(fixture);
+        assertFalse(fixture.hosts.commands.contains("node1 restart-unit k3s"));
     }
 
     @Test
@@ -78,35 +80,38 @@ class WriteK3sConfigStepTest {
         assertEquals(
                 "debug, kubelet-arg in /etc/rancher/k3s/config.yaml; own settings belong in /etc/rancher/k3s/config.yaml.d",
                 drifted.repair().getLast().subject());
-        assertEquals(
-                K3sPaths.CONFIG + " differs: format",
-                assertInstanceOf(ProbeResult.Drifted.class, probe("no: [yaml")).reason());
+        assertEquals(K3sPaths.CONFIG + " differs: format", reasonOf(ProbeResult.Drifted.class, probe("no: [yaml")));
     }
 
     @Test
     void backsUpWithoutOverwritingEarlierBackup() throws Exception {
         String userConfig = plannedConfig + "debug: true\n";
         probe(userConfig);
-        WriteK3sConfigStep step = new WriteK3sConfigStep(FakeControlPlane.spec(), node1, fake.ports());
-        step.apply(fake);
-        assertEquals(userConfig, fake.written.get(K3sPaths.CONFIG_BACKUP));
-        fake.written.clear();
-        fake.responses.put("read-file " + K3sPaths.CONFIG_BACKUP, userConfig);
-        step.apply(fake);
-        assertEquals(List.of(K3sPaths.CONFIG), List.copyOf(fake.written.keySet()), "it was cut short after the copy");
-        fake.responses.put("read-file " + K3sPaths.CONFIG_BACKUP, "older");
-        step.apply(fake);
-        assertEquals(userConfig, fake.written.get(K3sPaths.CONFIG_BACKUP + "-2"));
-        fake.written.clear();
-        fake.responses.put("read-file " + K3sPaths.CONFIG, plannedConfig);
-        step.apply(fake);
-        assertEquals(List.of(K3sPaths.CONFIG), List.copyOf(fake.written.keySet()), "its own file is not kept");
+        WriteK3sConfigStep step = new WriteK3sConfigStep(ClusterSpecs.servers(3), node1, fixture.ports());
+        step.apply(fixture);
+        assertEquals(userConfig, fixture.readFile("node1", K3sPaths.CONFIG_BACKUP));
+        fixture.hosts.commands.clear();
+        fixture.writeFile("node1", K3sPaths.CONFIG, userConfig);
+        step.apply(fixture);
+        assertEquals(
+                List.of("node1 write-file " + K3sPaths.CONFIG),
+                writes(),
+                "the backup from an interrupted run is reused");
+        fixture.writeFile("node1", K3sPaths.CONFIG, userConfig);
+        fixture.writeFile("node1", K3sPaths.CONFIG_BACKUP, "older");
+        step.apply(fixture);
+        assertEquals(userConfig, fixture.readFile("node1", K3sPaths.CONFIG_BACKUP + "-2"));
+        fixture.hosts.commands.clear();
+        fixture.writeFile("node1", K3sPaths.CONFIG, plannedConfig);
+        step.apply(fixture);
+        assertEquals(
+                List.of("node1 write-file " + K3sPaths.CONFIG), writes(), "a file that Hearth wrote is not backed up");
     }
 
     @Test
     void ignoresJoinOnlyKeysOnMember() throws Exception {
         assertInstanceOf(ProbeResult.Satisfied.class, probe(plannedConfig.replace("cluster-init: \"true\"\n", "")));
-        fake.withFacts(1, "old.config=home\n");
+        fixture.withFacts(1, "old.config=home\n");
         assertInstanceOf(ProbeResult.Drifted.class, probe(plannedConfig.replace("cluster-init: \"true\"\n", "")));
     }
 
@@ -115,10 +120,9 @@ class WriteK3sConfigStepTest {
         assertInstanceOf(ProbeResult.Satisfied.class, probe(plannedConfig.replace(", \"192.168.5.13\"", "")));
         assertEquals(
                 K3sPaths.CONFIG + " differs: tls-san",
-                assertInstanceOf(
-                                ProbeResult.Drifted.class,
-                                probe(plannedConfig.replace("tls-san: [\"192.168.5.200\", ", "tls-san: [")))
-                        .reason());
+                reasonOf(
+                        ProbeResult.Drifted.class,
+                        probe(plannedConfig.replace("tls-san: [\"192.168.5.200\", ", "tls-san: ["))));
     }
 
     /** A different value would restart every server of an existing cluster. */
@@ -135,10 +139,10 @@ class WriteK3sConfigStepTest {
             })
     void keepsEtcdTimingOfExistingCluster(@Nullable String accepted, String election, @Nullable String existingTimeout)
             throws Exception {
-        ClusterSpec spec = FakeControlPlane.spec()
+        ClusterSpec spec = ClusterSpecs.servers(3)
                 .withDecisions(
                         PreflightDecisions.NONE.toggleAccepted(accepted == null ? List.of() : List.of(accepted), true));
-        fake.withFacts(
+        fixture.withFacts(
                         1,
                         existingTimeout == null
                                 ? "old.config=home\nold.election=9\n"
@@ -147,22 +151,31 @@ class WriteK3sConfigStepTest {
         for (NodeSpec server : List.of(spec.nodes().getFirst(), spec.nodes().getLast())) {
             assertEquals(
                     "election-timeout=" + election,
-                    NodeConfigs.of(spec, server, fake).lists().get("etcd-arg").getLast());
+                    NodeConfigs.of(spec, server, fixture)
+                            .lists()
+                            .get("etcd-arg")
+                            .getLast());
         }
     }
 
     @Test
     void firstServerInitializesOnlyWithoutExistingCluster() throws Exception {
-        fake.withFacts(1, "");
+        fixture.withFacts(1, "");
         String joining =
-                NodeConfigs.of(FakeControlPlane.spec(), node1, fake).render().revealText();
+                NodeConfigs.of(ClusterSpecs.servers(3), node1, fixture).render().revealText();
         assertTrue(
                 joining.contains("server: \"https://192.168.5.200:6443\"") && !joining.contains("cluster-init"),
                 joining);
-        fake.with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(node1, false));
-        assertTrue(NodeConfigs.of(FakeControlPlane.spec(), node1, fake)
+        fixture.with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(node1, false));
+        assertTrue(NodeConfigs.of(ClusterSpecs.servers(3), node1, fixture)
                 .render()
                 .revealText()
                 .contains("cluster-init: \"true\""));
+    }
+
+    private List<String> writes() {
+        return fixture.hosts.commands.stream()
+                .filter(command -> command.contains("write-file"))
+                .toList();
     }
 }

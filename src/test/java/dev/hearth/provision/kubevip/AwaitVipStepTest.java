@@ -4,7 +4,6 @@ package dev.hearth.provision.kubevip;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemCode;
@@ -12,7 +11,9 @@ import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.context.OutputKeys;
-import dev.hearth.provision.k3s.FakeControlPlane;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,17 +21,17 @@ import org.junit.jupiter.api.Test;
 /** Only a response with this cluster's CA and with the VIP as a SAN counts. */
 class AwaitVipStepTest {
     private static final List<String> SANS_WITH_VIP = List.of("10.43.0.1", "192.168.5.200");
-    private final FakeControlPlane fake = new FakeControlPlane();
+    private final StepFixture fixture = StepFixture.withVip(1);
 
     private ProbeResult probe(boolean pong, List<String> sans, String ca) throws Exception {
-        fake.apiResponse = Optional.of(new LocalNetwork.ApiPingResult(pong, sans, ca));
-        return new AwaitVipStep(FakeControlPlane.spec(), fake.ports()).probe(fake);
+        fixture.stubApiPing(Optional.of(new LocalNetwork.ApiPingResult(pong, sans, ca)));
+        return new AwaitVipStep(ClusterSpecs.servers(3), fixture.ports()).probe(fixture);
     }
 
     @Test
     void acceptsResponseWithOwnCa() throws Exception {
         ProbeResult.Satisfied found =
-                assertInstanceOf(ProbeResult.Satisfied.class, probe(true, SANS_WITH_VIP, FakeControlPlane.CA));
+                assertInstanceOf(ProbeResult.Satisfied.class, probe(true, SANS_WITH_VIP, fixture.caHash()));
         assertEquals(
                 Ipv4.of("192.168.5.200"), found.outputs().find(OutputKeys.VIP).orElseThrow());
     }
@@ -41,40 +42,39 @@ class AwaitVipStepTest {
                 assertInstanceOf(ProbeResult.Impossible.class, probe(true, SANS_WITH_VIP, "ff00".repeat(16)));
         assertEquals(ProblemCode.VIP_OTHER_CERTIFICATE, blocked.problem().code());
         assertEquals("ff00ff00ff00", String.valueOf(blocked.problem().args().get("found")));
-        assertEquals("ab12ab12ab12", String.valueOf(blocked.problem().args().get("required")));
+        assertEquals(
+                fixture.caHash().substring(0, 12),
+                String.valueOf(blocked.problem().args().get("required")));
     }
 
     @Test
     void reportsPodFailureWhenVipIsUnreachable() throws Exception {
-        putObject("apps/v1", "DaemonSet", "kube-vip-ds", "spec: {selector: {matchLabels: {app: kube-vip}}}");
-        putObject(
-                "v1",
-                "Pod",
-                "kube-vip-ds-x",
-                "spec: {nodeName: node1}\nstatus: {containerStatuses: [{name: kube-vip, image: ghcr.io/kube-vip/kube-vip, "
+        fixture.stubApiPing(Optional.empty());
+        putKubeVipPod(
+                "spec: {nodeName: node1}\nstatus: {containerStatuses: [{name: kube-vip, image: ghcr.io/kube-vip/kube-vip:v1.2.3, "
                         + "state: {waiting: {reason: ErrImagePull, message: 429 Too Many Requests}}}]}");
         ProbeResult.Stalled found = assertInstanceOf(
-                ProbeResult.Stalled.class, new AwaitVipStep(FakeControlPlane.spec(), fake.ports()).probe(fake));
+                ProbeResult.Stalled.class, new AwaitVipStep(ClusterSpecs.servers(3), fixture.ports()).probe(fixture));
         assertEquals(ProblemCode.IMAGE_RATE_LIMITED, found.suspectedCause().code());
-        assertEquals("192.168.5.200 silent, lease node1, ErrImagePull ghcr.io/kube-vip/kube-vip", found.reason());
+        assertEquals(
+                "192.168.5.200 silent, lease node1, ErrImagePull ghcr.io/kube-vip/kube-vip:v1.2.3", found.reason());
     }
 
-    private void putObject(String version, String kind, String name, String rest) {
-        ObjectRef ref = new ObjectRef(version, kind, "kube-system", name);
-        fake.objects.objects.put(
-                ref,
-                new LiveObject(
-                        ref,
-                        YamlDocuments.parse(
-                                        "metadata: {name: %s, namespace: kube-system, labels: {app: kube-vip}}\n%s\n"
-                                                .formatted(name, rest))
-                                .getFirst()));
+    private void putKubeVipPod(String yaml) {
+        ObjectRef pod = new ObjectRef("v1", "Pod", "kube-system", "kube-vip-ds-x");
+        fixture.put(pod, YamlDocuments.parse(yaml).getFirst());
+        fixture.patch(
+                pod,
+                YamlDocuments.mappingAt(
+                        new HashMap<>(fixture.stored(LiveKubeVip.DAEMON_SET).content()), "spec", "template"));
     }
 
     @Test
     void waitsOnTimeoutStartingServerOrMissingSan() throws Exception {
-        assertInstanceOf(ProbeResult.Needed.class, new AwaitVipStep(FakeControlPlane.spec(), fake.ports()).probe(fake));
+        fixture.stubApiPing(Optional.empty());
+        assertInstanceOf(
+                ProbeResult.Needed.class, new AwaitVipStep(ClusterSpecs.servers(3), fixture.ports()).probe(fixture));
         assertInstanceOf(ProbeResult.Needed.class, probe(false, SANS_WITH_VIP, ""));
-        assertInstanceOf(ProbeResult.Needed.class, probe(true, List.of("10.43.0.1"), FakeControlPlane.CA));
+        assertInstanceOf(ProbeResult.Needed.class, probe(true, List.of("10.43.0.1"), fixture.caHash()));
     }
 }

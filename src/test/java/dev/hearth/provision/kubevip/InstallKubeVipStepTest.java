@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.kubevip;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -9,7 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.PreflightDecisions;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -22,7 +25,9 @@ import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.context.OutputKeys;
-import dev.hearth.provision.k3s.FakeControlPlane;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,22 +38,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Covers creating and repairing kube-vip's objects, and leaving foreign ones alone. */
 class InstallKubeVipStepTest {
     private static final Releases.KubeVip RELEASE = new Releases.KubeVip("v1.0.0", "ghcr.io/kube-vip/kube-vip:v1.0.0");
-    private final FakeControlPlane fake = new FakeControlPlane();
+    private final StepFixture fixture = StepFixture.withServers(3);
 
     @BeforeEach
     void setUpServers() throws Exception {
-        fake.withFacts(1, "").withFacts(2, "").withFacts(3, "");
+        fixture.withFacts(1, "").withFacts(2, "").withFacts(3, "");
     }
 
     private InstallKubeVipStep step() {
-        return new InstallKubeVipStep(FakeControlPlane.spec(), RELEASE, fake.ports());
+        return new InstallKubeVipStep(ClusterSpecs.servers(3), RELEASE, fixture.ports());
     }
 
     @Test
     void neverOverwritesForeignObject() throws Exception {
-        fake.comparisons.put("DaemonSet", KubernetesApi.ApplyState.FOREIGN);
-        fake.comparisons.put("ServiceAccount", KubernetesApi.ApplyState.ABSENT);
-        ProbeResult.Impossible blocked = assertInstanceOf(ProbeResult.Impossible.class, step().probe(fake));
+        setDaemonSet(KubernetesApi.ApplyState.FOREIGN);
+        fixture.refs("ServiceAccount").forEach(fixture::remove);
+        ProbeResult.Impossible blocked = assertInstanceOf(ProbeResult.Impossible.class, step().probe(fixture));
         assertEquals(ProblemCode.OBJECT_FOREIGN, blocked.problem().code());
         assertTrue(
                 String.valueOf(blocked.problem().args().get("object")).contains("kube-vip"),
@@ -57,38 +62,38 @@ class InstallKubeVipStepTest {
 
     @Test
     void createsMissingObjectsAndReportsDrift() throws Exception {
-        fake.comparisons.put("DaemonSet", KubernetesApi.ApplyState.ABSENT);
+        setDaemonSet(KubernetesApi.ApplyState.ABSENT);
         assertEquals(
                 List.of(PlannedChange.Verb.CREATE),
-                assertInstanceOf(ProbeResult.Needed.class, step().probe(fake)).changes().stream()
+                assertInstanceOf(ProbeResult.Needed.class, step().probe(fixture)).changes().stream()
                         .map(PlannedChange::verb)
                         .toList());
-        fake.comparisons.put("DaemonSet", KubernetesApi.ApplyState.DIFFERENT);
+        setDaemonSet(KubernetesApi.ApplyState.DIFFERENT);
         assertEquals(
                 List.of(PlannedChange.Verb.CHANGE),
-                assertInstanceOf(ProbeResult.Drifted.class, step().probe(fake)).repair().stream()
+                assertInstanceOf(ProbeResult.Drifted.class, step().probe(fixture)).repair().stream()
                         .map(PlannedChange::verb)
                         .toList());
-        fake.comparisons.clear();
-        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake));
+        setDaemonSet(KubernetesApi.ApplyState.SAME);
+        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fixture));
     }
 
     /** Another computer performed the upgrade. */
     @Test
     void doesNotDowngradeKubeVip() throws Exception {
-        fake.comparisons.put("DaemonSet", KubernetesApi.ApplyState.DIFFERENT);
+        setDaemonSet(KubernetesApi.ApplyState.SAME);
         for (String running : List.of("v1.0.0", "v0.9.9", "v1.0.1")) {
-            fake.objects.put(KubeVipManifests.manifests(
-                            Ipv4.of("192.168.5.200"),
-                            null,
-                            new Releases.KubeVip(running, "ghcr.io/kube-vip/kube-vip:" + running),
-                            KubeVipSettings.DEFAULT)
-                    .getLast());
-            ProbeResult found = step().probe(fake);
+            fixture.setApplyState(
+                    KubeVipManifests.manifests(
+                                    Ipv4.of("192.168.5.200"),
+                                    null,
+                                    new Releases.KubeVip(running, "ghcr.io/kube-vip/kube-vip:" + running),
+                                    KubeVipSettings.DEFAULT)
+                            .getLast(),
+                    KubernetesApi.ApplyState.DIFFERENT);
+            ProbeResult found = step().probe(fixture);
             if (running.equals("v1.0.1")) {
-                assertEquals(
-                        "runs v1.0.1, planned v1.0.0",
-                        assertInstanceOf(ProbeResult.Satisfied.class, found).evidence());
+                assertEquals("runs v1.0.1, planned v1.0.0", evidenceOf(found));
             } else {
                 assertInstanceOf(ProbeResult.Drifted.class, found);
             }
@@ -97,49 +102,50 @@ class InstallKubeVipStepTest {
 
     @Test
     void firstApplyFailsWhenVipIsInUse() {
-        fake.responses.put("neighbour 192.168.5.200", "b8:27:eb:99:00:aa\n");
+        fixture.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
         assertEquals(
                 ProblemCode.VIP_TAKEN,
-                assertThrows(ProblemException.class, () -> step().apply(fake))
+                assertThrows(ProblemException.class, () -> step().apply(fixture))
                         .problem()
                         .code());
-        assertEquals(List.of(), fake.appliedKinds);
+        assertEquals(List.of(), appliedKinds());
     }
 
     @Test
     void ignoresConflictAcceptedByUser() throws Exception {
-        fake.responses.put("neighbour 192.168.5.200", "b8:27:eb:99:00:aa\n");
+        fixture.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
         PreflightDecisions decisions = PreflightDecisions.NONE.toggleAccepted(List.of("lan/192.168.5.200"), true);
-        new InstallKubeVipStep(FakeControlPlane.spec().withDecisions(decisions), RELEASE, fake.ports()).apply(fake);
-        assertTrue(fake.appliedKinds.contains("DaemonSet"), fake.appliedKinds.toString());
+        new InstallKubeVipStep(ClusterSpecs.servers(3).withDecisions(decisions), RELEASE, fixture.ports())
+                .apply(fixture);
+        assertTrue(appliedKinds().contains("DaemonSet"), appliedKinds().toString());
     }
 
     @Test
     void ignoresOwnServerThatStillHoldsVip() throws Exception {
-        fake.responses.put("neighbour 192.168.5.200", "b8:27:eb:99:00:aa\n");
-        fake.withFacts(2, "net.link=eth0 b8:27:eb:99:00:aa\n");
-        step().apply(fake);
-        assertTrue(fake.appliedKinds.contains("DaemonSet"), fake.appliedKinds.toString());
+        fixture.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
+        fixture.withFacts(2, "net.link=eth0 b8:27:eb:99:00:aa\n");
+        step().apply(fixture);
+        assertTrue(appliedKinds().contains("DaemonSet"), appliedKinds().toString());
     }
 
     @Test
     void laterApplyIgnoresOwnAnnouncement() throws Exception {
         putKubeVip("192.168.5.200", "eth0");
-        fake.responses.put("neighbour 192.168.5.200", "b8:27:eb:99:00:aa\n");
-        step().apply(fake);
-        assertTrue(fake.appliedKinds.contains("DaemonSet"), fake.appliedKinds.toString());
+        fixture.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
+        step().apply(fixture);
+        assertTrue(appliedKinds().contains("DaemonSet"), appliedKinds().toString());
     }
 
     @Test
     void checksChangedVipForConflict() throws Exception {
         putKubeVip("192.168.5.199", "eth0");
-        fake.responses.put("neighbour 192.168.5.200", "b8:27:eb:99:00:aa\n");
+        fixture.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
         assertEquals(
                 ProblemCode.VIP_TAKEN,
-                assertThrows(ProblemException.class, () -> step().apply(fake))
+                assertThrows(ProblemException.class, () -> step().apply(fixture))
                         .problem()
                         .code());
-        assertEquals(List.of(), fake.appliedKinds);
+        assertEquals(List.of(), appliedKinds());
     }
 
     /** If no interface is named, kube-vip uses that of the default route at startup. */
@@ -147,7 +153,8 @@ class InstallKubeVipStepTest {
     @CsvSource({"eth0,eth0,", "eth0,wlan0,eth0", "enp1s0,enp1s0,"})
     void namesInterfaceOnlyWhenDefaultRouteDiffers(
             String thirdInterface, String route, @Nullable String expectedInterface) throws Exception {
-        fake.withFacts(1, "net.route=default 192.168.5.1 eth0\n").withFacts(2, "net.route=default 192.168.5.1 eth0\n");
+        fixture.withFacts(1, "net.route=default 192.168.5.1 eth0\n")
+                .withFacts(2, "net.route=default 192.168.5.1 eth0\n");
         setThirdServerFacts(thirdInterface, "net.route=default 192.168.5.1 " + route + "\n");
         assertEquals(expectedInterface, appliedInterface());
     }
@@ -159,7 +166,8 @@ class InstallKubeVipStepTest {
             @Nullable String currentInterface, String thirdInterface, String route, @Nullable String expectedInterface)
             throws Exception {
         putKubeVip("192.168.5.200", currentInterface);
-        fake.withFacts(1, "net.route=default 192.168.5.1 eth0\n").withFacts(2, "net.route=default 192.168.5.1 eth0\n");
+        fixture.withFacts(1, "net.route=default 192.168.5.1 eth0\n")
+                .withFacts(2, "net.route=default 192.168.5.1 eth0\n");
         setThirdServerFacts(thirdInterface, "net.route=default 192.168.5.1 " + route + "\n");
         assertEquals(expectedInterface, appliedInterface());
     }
@@ -168,16 +176,16 @@ class InstallKubeVipStepTest {
     @Test
     void usesOnlyFirstDefaultRoute() throws Exception {
         putKubeVip("192.168.5.200", null);
-        fake.withFacts(1, "net.route=default 192.168.5.1 eth0\n")
+        fixture.withFacts(1, "net.route=default 192.168.5.1 eth0\n")
                 .withFacts(2, "net.route=default 192.168.5.1 eth0\nnet.route=default 192.168.5.1 wlan0\n")
                 .withFacts(3, "");
         assertNull(appliedInterface());
-        fake.withFacts(2, "net.route=default 192.168.5.1 wlan0\nnet.route=default 192.168.5.1 eth0\n");
+        fixture.withFacts(2, "net.route=default 192.168.5.1 wlan0\nnet.route=default 192.168.5.1 eth0\n");
         assertEquals("eth0", appliedInterface());
     }
 
     private void setThirdServerFacts(String networkInterface, String lines) throws Exception {
-        fake.with(
+        fixture.with(
                 OutputKeys.facts("node3"),
                 NodeFacts.parse(
                         "node3",
@@ -189,7 +197,7 @@ class InstallKubeVipStepTest {
     @Test
     void leaseOutlastsEtcdElection() throws Exception {
         assertEquals("5", appliedSetting("vip_leaseduration"));
-        fake.withFacts(1, "old.data=server\nold.election=5000\n");
+        fixture.withFacts(1, "old.data=server\nold.election=5000\n");
         assertEquals("15", appliedSetting("vip_leaseduration"));
     }
 
@@ -199,51 +207,63 @@ class InstallKubeVipStepTest {
     }
 
     private @Nullable String appliedSetting(String setting) throws Exception {
-        step().apply(fake);
+        step().apply(fixture);
         LiveObject container = new LiveObject(
-                        LiveKubeVip.DAEMON_SET, YamlDocuments.mutableContent(fake.manifests.getLast()))
+                        LiveKubeVip.DAEMON_SET, YamlDocuments.mutableContent(fixture.apis.applied.getLast()))
                 .items("spec", "template", "spec", "containers")
                 .getFirst();
         return LiveKubeVip.findEnv(container, setting).orElse(null);
     }
 
     private void putKubeVip(String vip, @Nullable String networkInterface) {
-        fake.objects.put(KubeVipManifests.manifests(Ipv4.of(vip), networkInterface, RELEASE, KubeVipSettings.DEFAULT)
+        fixture.put(KubeVipManifests.manifests(Ipv4.of(vip), networkInterface, RELEASE, KubeVipSettings.DEFAULT)
                 .getLast());
     }
 
     /** Each request to that VIP takes three seconds to time out, and this step makes seven. */
     @Test
     void skipsVipThatNoServerHolds() throws Exception {
-        fake.unreachable.add("192.168.5.200");
-        step().apply(fake);
+
+        step().apply(fixture);
         assertEquals(
                 List.of("192.168.5.11"),
-                fake.openedAddresses.stream().distinct().toList());
+                fixture.apis.openedAddresses.stream().distinct().toList());
     }
 
     /** The VIP moves when a server fails, but the server's own IP address does not. */
     @Test
     void triesVipFirstWhenServerHoldsIt() throws Exception {
-        fake.withFacts(2, "net.address=eth0 192.168.5.200/32 static\n");
-        step().probe(fake);
+        fixture.installKubeVip(ClusterSpecs.VIP);
+        fixture.withFacts(1, "net.address=eth0 192.168.5.200/32 static\n");
+        step().probe(fixture);
         assertEquals(
                 List.of("192.168.5.200"),
-                fake.openedAddresses.stream().distinct().toList());
+                fixture.apis.openedAddresses.stream().distinct().toList());
     }
 
     @Test
     void fallsBackWhenServerIsOffline() throws Exception {
-        fake.unreachable.add("192.168.5.200");
-        fake.unreachable.add("192.168.5.11");
-        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake));
-        fake.unreachable.add("192.168.5.12");
-        fake.unreachable.add("192.168.5.13");
+        setDaemonSet(KubernetesApi.ApplyState.SAME);
+        fixture.stopK3s("node1");
+        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fixture));
+        fixture.stopK3s("node2", "node3");
         assertEquals(
                 ProblemCode.API_UNREACHABLE,
-                assertThrows(ProblemException.class, () -> step().probe(fake))
+                assertThrows(ProblemException.class, () -> step().probe(fixture))
                         .problem()
                         .code());
-        assertFalse(fake.appliedKinds.contains("DaemonSet"));
+        assertFalse(appliedKinds().contains("DaemonSet"));
+    }
+
+    /** Creates the planned objects, with the DaemonSet in the given state. */
+    private void setDaemonSet(KubernetesApi.ApplyState state) {
+        List<KubernetesManifest> planned =
+                KubeVipManifests.manifests(Ipv4.of(ClusterSpecs.VIP), null, RELEASE, KubeVipSettings.DEFAULT);
+        planned.forEach(fixture::put);
+        fixture.setApplyState(planned.getLast(), state);
+    }
+
+    private List<String> appliedKinds() {
+        return fixture.apis.appliedRefs().stream().map(ObjectRef::kind).toList();
     }
 }

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.manifest;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
@@ -10,21 +13,27 @@ import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.KubernetesApi.ApplyState;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.step.StepInfos;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.RecordingApis;
+import dev.hearth.simulator.fixture.StepFixture;
+import dev.hearth.simulator.fixture.StubGitOpsRepository;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Assertions;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,24 +48,50 @@ class ApplyManifestsStepTest {
             "traefik",
             RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(1), "pods"),
             List.of());
-    private final FakeManifestApi fake = new FakeManifestApi();
+    private final StepFixture fixture = StepFixture.withVip(1);
+    private final StubGitOpsRepository gitOps = new StubGitOpsRepository(fixture);
     private Optional<String> missing = Optional.empty();
+
+    @BeforeEach
+    void setUpAppliedObjects() {
+        setState(CONFIG_MAP, ApplyState.SAME);
+        setState(DEPLOYMENT, ApplyState.SAME);
+    }
+
+    private static KubernetesManifest manifest(ObjectRef ref) {
+        return new KubernetesManifest(
+                ref,
+                "apiVersion: %s\nkind: %s\nmetadata: {name: %s, namespace: '%s', labels: {app: test}}\n"
+                        .formatted(ref.apiVersion(), ref.kind(), ref.name(), ref.namespace()));
+    }
+
+    private void setState(ObjectRef ref, ApplyState state) {
+        fixture.setApplyState(manifest(ref), state);
+    }
+
+    private void putWaitingPod(String reason) {
+        fixture.put(
+                new ObjectRef("v1", "Pod", "traefik", "traefik-1"),
+                YamlDocuments.parse(
+                                "metadata: {labels: {app: traefik}}\nstatus: {containerStatuses: [{image: 'x:1', state: {waiting: {reason: %s, message: 'x:1: not found'}}}]}\n"
+                                        .formatted(reason))
+                        .getFirst());
+    }
 
     private ApplyManifestsStep step() {
         return new ApplyManifestsStep(
                 INFO,
-                context -> List.of(
-                        new KubernetesManifest(CONFIG_MAP, "notes\n"), new KubernetesManifest(DEPLOYMENT, "pods\n")),
+                context -> List.of(manifest(CONFIG_MAP), manifest(DEPLOYMENT)),
                 (api, context) -> missing,
-                FakeManifestApi.spec(),
-                fake.ports());
+                ClusterSpecs.servers(1),
+                fixture.ports().withGitOps(gitOps));
     }
 
     private void setReadyPods(int pods, String... annotations) {
         Map<String, Object> metadata = annotations.length == 0
                 ? Map.of()
                 : Map.of("annotations", Map.of(annotations[0], "x:apps/Deployment:traefik/traefik"));
-        fake.putLive(
+        fixture.patch(
                 DEPLOYMENT,
                 Map.of(
                         "metadata",
@@ -68,50 +103,54 @@ class ApplyManifestsStepTest {
     }
 
     private void enableAutoSync() {
-        fake.putLive(
+        fixture.put(
                 ArgoCdManifests.application("x"),
                 Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("selfHeal", true)))));
     }
 
     @Test
     void createsMissingObjectsOnceInOrder() throws Exception {
-        fake.comparisons.putAll(Map.of(CONFIG_MAP, ApplyState.ABSENT, DEPLOYMENT, ApplyState.ABSENT));
-        ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, step().probe(fake));
+        setState(CONFIG_MAP, ApplyState.ABSENT);
+        setState(DEPLOYMENT, ApplyState.ABSENT);
+        ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, step().probe(fixture));
         assertEquals(
                 List.of(PlannedChange.Verb.CREATE, PlannedChange.Verb.CREATE),
                 needed.changes().stream().map(PlannedChange::verb).toList());
 
-        step().apply(fake);
-        assertEquals(List.of(CONFIG_MAP, DEPLOYMENT), fake.applied);
-        step().apply(fake);
-        assertEquals(List.of(CONFIG_MAP, DEPLOYMENT), fake.applied);
+        step().apply(fixture);
+        assertEquals(List.of(CONFIG_MAP, DEPLOYMENT), fixture.apis.appliedRefs());
+        step().apply(fixture);
+        assertEquals(List.of(CONFIG_MAP, DEPLOYMENT), fixture.apis.appliedRefs());
     }
 
     /** The results, messages and changes must not depend on which parallel call finishes first. */
     @Test
     void keepsDeterministicOrderForManyObjects() throws Exception {
-        List<KubernetesManifest> many = java.util.stream.IntStream.range(0, 40)
-                .mapToObj(i -> new KubernetesManifest(
-                        new ObjectRef(
-                                "v1",
-                                List.of("ConfigMap", "Deployment", "Namespace", "ValidatingWebhookConfiguration")
-                                        .get(i % 4),
-                                "",
-                                "c" + i),
-                        "x\n"))
+        List<KubernetesManifest> many = IntStream.range(0, 40)
+                .mapToObj(i -> manifest(new ObjectRef(
+                        "v1",
+                        List.of("ConfigMap", "Deployment", "Namespace", "ValidatingWebhookConfiguration")
+                                .get(i % 4),
+                        "",
+                        "c" + i)))
                 .toList();
-        ApplyManifestsStep step = new ApplyManifestsStep(INFO, context -> many, FakeManifestApi.spec(), fake.ports());
-        many.forEach(manifest -> fake.comparisons.put(manifest.ref(), ApplyState.ABSENT));
+        ApplyManifestsStep step = new ApplyManifestsStep(
+                INFO, context -> many, ClusterSpecs.servers(1), fixture.ports().withGitOps(gitOps));
+
         assertEquals(
                 many.stream().map(manifest -> manifest.ref().toString()).toList(),
-                assertInstanceOf(ProbeResult.Needed.class, step.probe(fake)).changes().stream()
+                assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture)).changes().stream()
                         .map(PlannedChange::subject)
                         .toList());
-        step.apply(fake);
+        step.apply(fixture);
         assertEquals(
                 List.of("Namespace", "ConfigMap", "Deployment", "ValidatingWebhookConfiguration"),
-                fake.applied.stream().map(ObjectRef::kind).distinct().toList());
-        List<String> kinds = fake.applied.stream().map(ObjectRef::kind).toList();
+                fixture.apis.appliedRefs().stream()
+                        .map(ObjectRef::kind)
+                        .distinct()
+                        .toList());
+        List<String> kinds =
+                fixture.apis.appliedRefs().stream().map(ObjectRef::kind).toList();
         assertEquals(
                 kinds.stream()
                         .sorted(java.util.Comparator.comparing(List.of(
@@ -119,11 +158,11 @@ class ApplyManifestsStepTest {
                         .toList(),
                 kinds);
 
-        many.subList(20, 40).forEach(manifest -> fake.comparisons.put(manifest.ref(), ApplyState.FOREIGN));
+        many.subList(20, 40).forEach(manifest -> setState(manifest.ref(), ApplyState.FOREIGN));
         for (int round = 0; round < 20; round++) {
             assertEquals(
                     many.get(20).ref().toString(),
-                    assertInstanceOf(ProbeResult.Impossible.class, step.probe(fake))
+                    assertInstanceOf(ProbeResult.Impossible.class, step.probe(fixture))
                             .problem()
                             .args()
                             .get("object"));
@@ -133,25 +172,26 @@ class ApplyManifestsStepTest {
     @Test
     void repairsOnlyDriftedObjects() throws Exception {
         setReadyPods(2);
-        fake.comparisons.put(DEPLOYMENT, ApplyState.DIFFERENT);
-        ProbeResult.Drifted drifted = assertInstanceOf(ProbeResult.Drifted.class, step().probe(fake));
+        setState(DEPLOYMENT, ApplyState.DIFFERENT);
+        ProbeResult.Drifted drifted = assertInstanceOf(ProbeResult.Drifted.class, step().probe(fixture));
         assertEquals(
                 List.of(new PlannedChange(PlannedChange.Verb.CHANGE, DEPLOYMENT.toString(), "cluster")),
                 drifted.repair());
-        step().apply(fake);
-        assertEquals(List.of(DEPLOYMENT), fake.applied);
-        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake));
+        step().apply(fixture);
+        assertEquals(List.of(DEPLOYMENT), fixture.apis.appliedRefs());
+        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fixture));
     }
 
     @Test
     void rejectsAndNeverAppliesForeignObject() throws Exception {
-        fake.comparisons.putAll(Map.of(CONFIG_MAP, ApplyState.ABSENT, DEPLOYMENT, ApplyState.FOREIGN));
-        Problem problem = assertInstanceOf(ProbeResult.Impossible.class, step().probe(fake))
+        setState(CONFIG_MAP, ApplyState.ABSENT);
+        setState(DEPLOYMENT, ApplyState.FOREIGN);
+        Problem problem = assertInstanceOf(ProbeResult.Impossible.class, step().probe(fixture))
                 .problem();
         assertEquals(ProblemCode.OBJECT_FOREIGN, problem.code());
         assertEquals(DEPLOYMENT.toString(), problem.args().get("object"));
-        step().apply(fake);
-        assertEquals(List.of(CONFIG_MAP), fake.applied);
+        step().apply(fixture);
+        assertEquals(List.of(CONFIG_MAP), fixture.apis.appliedRefs());
     }
 
     @Test
@@ -159,43 +199,37 @@ class ApplyManifestsStepTest {
         setReadyPods(2, "argocd.argoproj.io/tracking-id");
         enableAutoSync();
         for (ApplyState applied : List.of(ApplyState.DIFFERENT, ApplyState.FOREIGN)) {
-            fake.comparisons.put(DEPLOYMENT, applied);
-            assertEquals(
-                    "2 objects, pods, 1 as in Git",
-                    assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake))
-                            .evidence());
-            step().apply(fake);
-            assertEquals(List.of(), fake.applied);
+            setState(DEPLOYMENT, applied);
+            assertEquals("2 objects, pods, 1 as in Git", evidenceOf(step().probe(fixture)));
+            step().apply(fixture);
+            assertEquals(List.of(), fixture.apis.appliedRefs());
         }
-        fake.comparisons.put(DEPLOYMENT, ApplyState.ABSENT);
-        assertInstanceOf(ProbeResult.Needed.class, step().probe(fake));
-        step().apply(fake);
-        assertEquals(List.of(DEPLOYMENT), fake.applied);
+        setState(DEPLOYMENT, ApplyState.ABSENT);
+        assertInstanceOf(ProbeResult.Needed.class, step().probe(fixture));
+        step().apply(fixture);
+        assertEquals(List.of(DEPLOYMENT), fixture.apis.appliedRefs());
     }
 
     @Test
     void neitherRecreatesNorAwaitsObjectRemovedFromGit() throws Exception {
-        fake.comparisons.put(DEPLOYMENT, ApplyState.ABSENT);
-        fake.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.USER_MODIFIED);
-        assertInstanceOf(ProbeResult.Needed.class, step().probe(fake), "nothing was handed over yet");
-        fake.putLive(ArgoCdManifests.application("root"), Map.of());
+        setState(DEPLOYMENT, ApplyState.ABSENT);
+        gitOps.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.USER_MODIFIED);
+        assertInstanceOf(ProbeResult.Needed.class, step().probe(fixture), "GitOps is not enabled yet");
+        fixture.put(ArgoCdManifests.application("root"), Map.of());
         missing = Optional.of("no page");
         for (boolean acted : List.of(false, true)) {
-            fake.applyCalled = acted;
-            assertEquals(
-                    "2 objects, 1 as in Git",
-                    assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake))
-                            .evidence());
+            fixture.applyCalled = acted;
+            assertEquals("2 objects, 1 as in Git", evidenceOf(step().probe(fixture)));
         }
-        step().apply(fake);
-        assertEquals(List.of(), fake.applied);
+        step().apply(fixture);
+        assertEquals(List.of(), fixture.apis.appliedRefs());
     }
 
     /** The credential was rotated in Git, so the locally known value never appears. */
     @Test
     void acceptsSecretResealedByUser() throws Exception {
         ObjectRef sealed = new ObjectRef("bitnami.com/v1alpha1", "SealedSecret", "cert-manager", "dns-credential");
-        fake.putLive(
+        fixture.put(
                 sealed,
                 Map.of(
                         "metadata",
@@ -205,58 +239,58 @@ class ApplyManifestsStepTest {
                                         "argocd.argoproj.io/tracking-id",
                                         "x:bitnami.com/SealedSecret:cert-manager/dns-credential"))));
         enableAutoSync();
-        fake.comparisons.put(sealed, ApplyState.DIFFERENT);
+        setState(sealed, ApplyState.DIFFERENT);
         ApplyManifestsStep step = new ApplyManifestsStep(
                 INFO,
-                context -> List.of(new KubernetesManifest(sealed, "sealed\n")),
+                context -> List.of(manifest(sealed)),
                 (api, context) -> Optional.of("holds something else"),
-                FakeManifestApi.spec(),
-                fake.ports());
-        assertEquals(
-                sealed + ", 1 as in Git",
-                assertInstanceOf(ProbeResult.Satisfied.class, step.probe(fake)).evidence());
+                ClusterSpecs.servers(1),
+                fixture.ports().withGitOps(gitOps));
+        assertEquals(sealed + ", 1 as in Git", evidenceOf(step.probe(fixture)));
     }
 
     @Test
     void commitsPlanChangeForTrackedObject() throws Exception {
         setReadyPods(2, "argocd.argoproj.io/tracking-id");
         enableAutoSync();
-        fake.comparisons.put(DEPLOYMENT, ApplyState.DIFFERENT);
-        fake.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.OUTDATED);
-        ProbeResult.Drifted outdated = assertInstanceOf(ProbeResult.Drifted.class, step().probe(fake));
+        setState(DEPLOYMENT, ApplyState.DIFFERENT);
+        gitOps.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.OUTDATED);
+        ProbeResult.Drifted outdated = assertInstanceOf(ProbeResult.Drifted.class, step().probe(fixture));
         assertEquals(
                 List.of(new PlannedChange(PlannedChange.Verb.CHANGE, DEPLOYMENT.toString(), "repository")),
                 outdated.repair());
 
         setRevision("one");
-        fake.onPause = () -> {
-            assertEquals(List.of(), fake.applied, "it would be set back");
+        fixture.onPause = () -> {
+            assertEquals(List.of(), fixture.apis.appliedRefs(), "Argo CD would revert the change");
             setRevision("two");
         };
-        step().apply(fake);
-        assertEquals(List.of("sleep"), fake.events);
-        assertEquals(List.of(DEPLOYMENT), fake.applied, "a field that the plan names no more is Hearth's too");
-        assertEquals(List.of(DEPLOYMENT), fake.committed);
+        step().apply(fixture);
+        assertEquals(1, Collections.frequency(fixture.events, "sleep"));
+        assertEquals(
+                List.of(DEPLOYMENT),
+                fixture.apis.appliedRefs(),
+                "applying also removes fields that the plan no longer sets");
+        assertEquals(List.of(DEPLOYMENT), gitOps.committed);
         assertEquals(
                 List.of("Application argocd/x"),
-                fake.annotated.stream().map(ObjectRef::toString).toList(),
-                "it is told to look");
+                fixture.apis.requested(RecordingApis.Verb.ANNOTATE).stream()
+                        .map(ObjectRef::toString)
+                        .toList(),
+                "the Application is refreshed");
 
-        fake.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.COMMITTED);
-        fake.comparisons.put(DEPLOYMENT, ApplyState.DIFFERENT);
-        fake.applyCalled = true;
+        gitOps.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.COMMITTED);
+        setState(DEPLOYMENT, ApplyState.DIFFERENT);
+        fixture.applyCalled = true;
         assertEquals(
                 "in Git, not in the cluster yet: " + DEPLOYMENT,
-                assertInstanceOf(ProbeResult.Needed.class, step().probe(fake)).reason());
-        fake.comparisons.put(DEPLOYMENT, ApplyState.SAME);
-        assertEquals(
-                "2 objects, pods",
-                assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake))
-                        .evidence());
+                reasonOf(ProbeResult.Needed.class, step().probe(fixture)));
+        setState(DEPLOYMENT, ApplyState.SAME);
+        assertEquals("2 objects, pods", evidenceOf(step().probe(fixture)));
     }
 
     private void setRevision(String commit) {
-        fake.putLive(
+        fixture.put(
                 ArgoCdManifests.application("x"),
                 Map.of(
                         "spec",
@@ -268,41 +302,36 @@ class ApplyManifestsStepTest {
     @Test
     void appliesDirectlyWithoutAutoSyncUnlessUserChangedFile() throws Exception {
         setReadyPods(2, "argocd.argoproj.io/tracking-id");
-        fake.putLive(
+        fixture.put(
                 ArgoCdManifests.application("x"),
                 Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("selfHeal", true, "enabled", false)))));
         for (ApplyState applied : List.of(ApplyState.DIFFERENT, ApplyState.FOREIGN)) {
-            fake.applied.clear();
-            fake.comparisons.put(DEPLOYMENT, applied);
-            fake.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.COMMITTED);
+            fixture.apis.applied.clear();
+            setState(DEPLOYMENT, applied);
+            gitOps.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.COMMITTED);
             assertEquals(
                     List.of(new PlannedChange(PlannedChange.Verb.CHANGE, DEPLOYMENT.toString(), "cluster")),
-                    assertInstanceOf(ProbeResult.Drifted.class, step().probe(fake))
+                    assertInstanceOf(ProbeResult.Drifted.class, step().probe(fixture))
                             .repair());
-            step().apply(fake);
-            assertEquals(List.of(DEPLOYMENT), fake.applied);
-            fake.comparisons.put(DEPLOYMENT, applied);
-            fake.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.USER_MODIFIED);
-            assertEquals(
-                    "2 objects, pods, 1 as in Git",
-                    assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake))
-                            .evidence());
+            step().apply(fixture);
+            assertEquals(List.of(DEPLOYMENT), fixture.apis.appliedRefs());
+            setState(DEPLOYMENT, applied);
+            gitOps.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.USER_MODIFIED);
+            assertEquals("2 objects, pods, 1 as in Git", evidenceOf(step().probe(fixture)));
         }
     }
 
     @Test
     void reportsPodFailureAndFailsWhenPermanent() throws Exception {
         setReadyPods(1);
-        fake.podStatus =
-                "{containerStatuses: [{image: \"x:1\", state: {waiting: {reason: %s, message: \"x:1: not found\"}}}]}";
-        fake.podStatus = fake.podStatus.formatted("ErrImagePull");
-        ProbeResult.Stalled stalled = assertInstanceOf(ProbeResult.Stalled.class, step().probe(fake));
+        putWaitingPod("ErrImagePull");
+        ProbeResult.Stalled stalled = assertInstanceOf(ProbeResult.Stalled.class, step().probe(fixture));
         assertEquals(DEPLOYMENT + " 1/2 ready, ErrImagePull x:1", stalled.reason());
         assertEquals(ProblemCode.IMAGE_MISSING, stalled.suspectedCause().code());
-        fake.podStatus = fake.podStatus.replace("ErrImagePull", "ImagePullBackOff");
+        putWaitingPod("ImagePullBackOff");
         assertEquals(
                 ProblemCode.IMAGE_MISSING,
-                assertInstanceOf(ProbeResult.Impossible.class, step().probe(fake))
+                assertInstanceOf(ProbeResult.Impossible.class, step().probe(fixture))
                         .problem()
                         .code());
     }
@@ -311,86 +340,85 @@ class ApplyManifestsStepTest {
     void awaitsPodsBeforeReadinessCheck() throws Exception {
         missing = Optional.of("no address");
         setReadyPods(1);
-        assertEquals(
-                DEPLOYMENT + " 1/2 ready",
-                assertInstanceOf(ProbeResult.Needed.class, step().probe(fake)).reason());
+        assertEquals(DEPLOYMENT + " 1/2 ready", reasonOf(ProbeResult.Needed.class, step().probe(fixture)));
         setReadyPods(2);
-        assertEquals(
-                "no address",
-                assertInstanceOf(ProbeResult.Needed.class, step().probe(fake)).reason());
+        assertEquals("no address", reasonOf(ProbeResult.Needed.class, step().probe(fixture)));
         missing = Optional.empty();
-        assertEquals(
-                "2 objects, pods",
-                assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake))
-                        .evidence());
+        assertEquals("2 objects, pods", evidenceOf(step().probe(fixture)));
     }
 
     @Test
     void acceptsZeroReplicasExceptForDaemonSet() throws Exception {
-        fake.putLive(DEPLOYMENT, Map.of("spec", Map.of("replicas", 0)));
-        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fake));
+        fixture.patch(DEPLOYMENT, Map.of("spec", Map.of("replicas", 0)));
+        assertInstanceOf(ProbeResult.Satisfied.class, step().probe(fixture));
         ObjectRef daemonSet = new ObjectRef("apps/v1", "DaemonSet", "metallb-system", "speaker");
-        fake.putLive(daemonSet, Map.of("status", Map.of("desiredNumberScheduled", 0)));
+        setState(daemonSet, ApplyState.SAME);
+        fixture.patch(daemonSet, Map.of("status", Map.of("desiredNumberScheduled", 0)));
         assertInstanceOf(
                 ProbeResult.Needed.class,
                 new ApplyManifestsStep(
                                 INFO,
-                                context -> List.of(new KubernetesManifest(daemonSet, "pods\n")),
-                                FakeManifestApi.spec(),
-                                fake.ports())
-                        .probe(fake));
+                                context -> List.of(manifest(daemonSet)),
+                                ClusterSpecs.servers(1),
+                                fixture.ports().withGitOps(gitOps))
+                        .probe(fixture));
     }
 
     @Test
     void skipsComparisonWhilePodsStart() throws Exception {
-        fake.applyCalled = true;
+        fixture.applyCalled = true;
         setReadyPods(1);
         assertEquals(
                 List.of(),
-                assertInstanceOf(ProbeResult.Needed.class, step().probe(fake)).changes());
-        assertEquals(List.of(), fake.comparedRefs);
+                assertInstanceOf(ProbeResult.Needed.class, step().probe(fixture))
+                        .changes());
+        assertEquals(List.of(), fixture.apis.requested(RecordingApis.Verb.COMPARE));
         setReadyPods(2);
-        fake.comparisons.put(CONFIG_MAP, ApplyState.DIFFERENT);
-        assertInstanceOf(ProbeResult.Drifted.class, step().probe(fake));
+        setState(CONFIG_MAP, ApplyState.DIFFERENT);
+        assertInstanceOf(ProbeResult.Drifted.class, step().probe(fixture));
     }
 
     @Test
     void abbreviatesLongChangeList() throws Exception {
-        List<KubernetesManifest> many = java.util.stream.IntStream.range(0, 8)
-                .mapToObj(i -> new KubernetesManifest(new ObjectRef("v1", "ConfigMap", "", "c" + i), "x\n"))
+        List<KubernetesManifest> many = IntStream.range(0, 8)
+                .mapToObj(i -> manifest(new ObjectRef("v1", "ConfigMap", "", "c" + i)))
                 .toList();
-        many.forEach(manifest -> fake.comparisons.put(manifest.ref(), ApplyState.ABSENT));
+
         ProbeResult.Needed needed = assertInstanceOf(
                 ProbeResult.Needed.class,
-                new ApplyManifestsStep(INFO, context -> many, FakeManifestApi.spec(), fake.ports()).probe(fake));
+                new ApplyManifestsStep(
+                                INFO,
+                                context -> many,
+                                ClusterSpecs.servers(1),
+                                fixture.ports().withGitOps(gitOps))
+                        .probe(fixture));
         assertTrue(needed.reason().endsWith("ConfigMap c4 and 3 more"), needed.reason());
         assertEquals(8, needed.changes().size());
     }
 
     @Test
     void awaitsWebhookButFailsOnRejection() throws Exception {
+        ObjectRef issuer = new ObjectRef("cert-manager.io/v1", "Issuer", "cert-manager", "test");
         AwaitWebhookStep admission = new AwaitWebhookStep(
-                INFO, new KubernetesManifest(CONFIG_MAP, "notes\n"), FakeManifestApi.spec(), fake.ports());
-        Problem unavailable = Problem.blocking(ProblemCode.WEBHOOK_SILENT, Map.of("address", "x", "object", "y"))
-                .withDetail("failed calling webhook")
-                .withRetry(RetryHint.SOON);
-        fake.dryRunFailure = unavailable;
-        ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, admission.probe(fake));
-        assertEquals("failed calling webhook", needed.reason());
-        assertEquals(List.of(), needed.changes());
-        admission.apply(fake);
-        assertEquals(List.of(), fake.applied);
+                INFO, manifest(issuer), ClusterSpecs.servers(1), fixture.ports().withGitOps(gitOps));
 
-        fake.dryRunFailure = Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "x", "object", "y"));
+        ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, admission.probe(fixture));
+        assertEquals("failed calling webhook: connect: connection refused", needed.reason());
+        assertEquals(List.of(), needed.changes());
+        admission.apply(fixture);
+        assertEquals(List.of(), fixture.apis.appliedRefs());
+
+        fixture.apis.intercept((verb, ref) -> {
+            throw Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "x", "object", "y"))
+                    .asException();
+        });
         assertEquals(
                 ProblemCode.API_REJECTED,
-                Assertions.assertThrows(ProblemException.class, () -> admission.probe(fake))
+                assertThrows(ProblemException.class, () -> admission.probe(fixture))
                         .problem()
                         .code());
-        fake.dryRunFailure = null;
-        assertEquals(
-                "dry run of " + CONFIG_MAP + " admitted",
-                assertInstanceOf(ProbeResult.Satisfied.class, admission.probe(fake))
-                        .evidence());
+        fixture.apis.intercept((verb, ref) -> {});
+        fixture.startDeployment("cert-manager", "cert-manager-webhook");
+        assertEquals("dry run of " + issuer + " admitted", evidenceOf(admission.probe(fixture)));
     }
 }

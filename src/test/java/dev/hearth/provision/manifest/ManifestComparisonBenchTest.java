@@ -21,11 +21,15 @@ import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.plan.StepOutputs;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunLimits;
+import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.step.StepInfos;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,25 +41,24 @@ class ManifestComparisonBenchTest {
     private static final int OBJECTS = 150;
     private static final int COMPONENTS = 6;
 
-    private static ApplyManifestsStep step(FakeManifestApi api, int number, int objects, List<Edge> edges) {
-        List<KubernetesManifest> manifests = IntStream.range(0, objects)
-                .mapToObj(i -> new KubernetesManifest(new ObjectRef("v1", "ConfigMap", "", "c" + i), "x\n"))
-                .toList();
+    private static ApplyManifestsStep step(StepFixture api, int number, int objects, List<Edge> edges) {
+        List<KubernetesManifest> manifests = manifests(objects);
         StepInfo info = StepInfos.onCluster(StepId.of("bench" + number), "traefik", RetryPolicy.immediate("it"), edges);
-        return new ApplyManifestsStep(info, context -> manifests, FakeManifestApi.spec(), api.ports());
+        return new ApplyManifestsStep(info, context -> manifests, ClusterSpecs.servers(1), api.ports());
     }
 
-    private static FakeManifestApi slowApi() {
-        FakeManifestApi api = new FakeManifestApi();
-        api.latency = CALL_LATENCY;
+    private static StepFixture slowApi() {
+        StepFixture api = StepFixture.withVip(1);
+        manifests(OBJECTS).forEach(api::put);
+        api.apis.intercept((verb, ref) -> Thread.sleep(CALL_LATENCY));
         return api;
     }
 
     /** Spreads the same number of objects over components in recommended order, all up to date as in a second run. */
     @Test
     void measuresSecondRun() throws Exception {
-        FakeManifestApi api = slowApi();
-        List<Step> steps = new ArrayList<>(List.of(new KubeconfigStubStep()));
+        StepFixture api = slowApi();
+        List<Step> steps = new ArrayList<>(List.of(new KubeconfigStubStep(api.kubeconfig())));
         for (int i = 0; i < COMPONENTS; i++) {
             List<Edge> edges = i == 0
                     ? List.of(Edge.hard(KubeconfigStubStep.ID, "api"))
@@ -83,7 +86,7 @@ class ManifestComparisonBenchTest {
     }
 
     /** Provides the outputs of the control-plane steps. */
-    private record KubeconfigStubStep() implements Step {
+    private record KubeconfigStubStep(Secret kubeconfig) implements Step {
         static final StepId ID = StepId.of("given");
 
         @Override
@@ -93,23 +96,29 @@ class ManifestComparisonBenchTest {
 
         @Override
         public ProbeResult probe(StepContext context) {
-            return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.KUBECONFIG, Secret.of("kind: Config")), "there");
+            return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig), "there");
         }
 
         @Override
         public void apply(StepContext context) {
-            throw new AssertionError("all is there");
+            throw new AssertionError("the step is always satisfied");
         }
     }
 
     @Test
     void measuresComparison() throws Exception {
-        FakeManifestApi api = slowApi();
+        StepFixture api = slowApi();
         ApplyManifestsStep step = step(api, 0, OBJECTS, List.of());
         step.probe(api);
         long start = System.nanoTime();
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(api));
         double millis = (System.nanoTime() - start) / 1e6;
         print(OBJECTS + " objects", millis);
+    }
+
+    private static List<KubernetesManifest> manifests(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> ArgoCdManifests.configMap(new ObjectRef("v1", "ConfigMap", "bench", "c" + i), Map.of()))
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.manifest;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -13,6 +14,8 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.KubernetesApi.ApplyState;
 import dev.hearth.provision.step.StepInfos;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +29,10 @@ class NewerVersionCheckTest {
     private static final KubernetesManifest SERVER = workload("server", "quay.io/argoproj/argocd:v3.1.9");
     private static final KubernetesManifest CONTROLLER = workload("controller", "quay.io/argoproj/argocd:v3.1.9");
     private static final KubernetesManifest REDIS = workload("redis", "redis:8.2.1-alpine");
-    private static final KubernetesManifest SETTINGS =
-            new KubernetesManifest(new ObjectRef("v1", "ConfigMap", "argocd", "settings"), "x\n");
-    private final FakeManifestApi fake = new FakeManifestApi();
+    private static final KubernetesManifest SETTINGS = new KubernetesManifest(
+            new ObjectRef("v1", "ConfigMap", "argocd", "settings"),
+            "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: settings, namespace: argocd, labels: {app: x}}\n");
+    private final StepFixture fixture = StepFixture.withVip(1);
 
     private static KubernetesManifest workload(String name, String image) {
         return YamlDocuments.toManifest(
@@ -49,29 +53,25 @@ class NewerVersionCheckTest {
                         List.of()),
                 context -> List.of(applied),
                 context -> List.of(REDIS, SERVER, CONTROLLER),
-                FakeManifestApi.spec(),
-                fake.ports());
+                ClusterSpecs.servers(1),
+                fixture.ports());
     }
 
     private void setRunningImages(String argo, String redis) {
         Stream.of(workload("server", argo), workload("controller", argo), workload("redis", redis))
-                .forEach(each -> fake.putLive(each.ref(), YamlDocuments.mutableContent(each)));
+                .forEach(fixture::put);
     }
 
     @Test
     void neitherDowngradesNorRecreatesObjectsOfNewerVersion() throws Exception {
         setRunningImages("quay.io/argoproj/argocd:v3.1.10", "redis:8.2.1-alpine");
-        fake.comparisons.put(SERVER.ref(), ApplyState.DIFFERENT);
-        fake.comparisons.put(SETTINGS.ref(), ApplyState.ABSENT);
+
         assertEquals(
                 "runs v3.1.10, planned v3.1.9",
-                assertInstanceOf(
-                                ProbeResult.Satisfied.class,
-                                step(SERVER, SETTINGS).probe(fake))
-                        .evidence());
-        assertInstanceOf(ProbeResult.Satisfied.class, step(SETTINGS).probe(fake));
-        fake.comparisons.put(SETTINGS.ref(), ApplyState.FOREIGN);
-        assertInstanceOf(ProbeResult.Impossible.class, step(SERVER, SETTINGS).probe(fake));
+                evidenceOf(step(SERVER, SETTINGS).probe(fixture)));
+        assertInstanceOf(ProbeResult.Satisfied.class, step(SETTINGS).probe(fixture));
+        fixture.setApplyState(SETTINGS, ApplyState.FOREIGN);
+        assertInstanceOf(ProbeResult.Impossible.class, step(SERVER, SETTINGS).probe(fixture));
     }
 
     /** Renovate makes such changes. The rest of the component still follows the plan. */
@@ -84,14 +84,13 @@ class NewerVersionCheckTest {
                     Map<String, Object> tracked = YamlDocuments.mutableContent(each);
                     YamlDocuments.mappingAt(tracked, "metadata", "annotations")
                             .put("argocd.argoproj.io/tracking-id", "argocd:apps/Deployment");
-                    fake.putLive(each.ref(), tracked);
-                    fake.comparisons.put(each.ref(), ApplyState.DIFFERENT);
+                    fixture.put(YamlDocuments.toManifest(tracked));
                 });
-        fake.putLive(
+        fixture.put(
                 ArgoCdManifests.application("argocd"),
                 Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", "false")))));
-        fake.comparisons.put(SETTINGS.ref(), ApplyState.ABSENT);
-        assertInstanceOf(ProbeResult.Needed.class, step(SERVER, SETTINGS).probe(fake));
+
+        assertInstanceOf(ProbeResult.Needed.class, step(SERVER, SETTINGS).probe(fixture));
     }
 
     /** The image is older, equal, from another registry or not comparable, or only a supporting image was upgraded. */
@@ -105,7 +104,9 @@ class NewerVersionCheckTest {
     })
     void repairsWhenRunningVersionIsNotNewer(String argo, String redis) throws Exception {
         setRunningImages(argo, redis);
-        fake.comparisons.put(SETTINGS.ref(), ApplyState.ABSENT);
-        assertInstanceOf(ProbeResult.Needed.class, step(SERVER, SETTINGS).probe(fake));
+
+        Class<? extends ProbeResult> expected =
+                workload("server", argo).equals(SERVER) ? ProbeResult.Needed.class : ProbeResult.Drifted.class;
+        assertInstanceOf(expected, step(SERVER, SETTINGS).probe(fixture));
     }
 }

@@ -11,7 +11,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.provision.context.FakeCluster;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,26 +22,24 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PodFailureTest {
     private static final ObjectRef DEPLOYMENT = new ObjectRef("apps/v1", "Deployment", "traefik", "traefik");
-    private final FakeCluster cluster = new FakeCluster();
+    private final StepFixture cluster = StepFixture.withServers(1);
 
     private Optional<PodFailure> diagnose() throws Exception {
         return PodFailure.of(
                 new LiveObject(
                         DEPLOYMENT,
                         Map.of("spec", Map.of("selector", Map.of("matchLabels", Map.of("app", "traefik"))))),
-                cluster);
+                cluster.objects());
     }
 
     private void putPod(String name, String label, String status) {
         ObjectRef ref = new ObjectRef("v1", "Pod", "traefik", name);
-        cluster.objects.put(
+        cluster.put(
                 ref,
-                new LiveObject(
-                        ref,
-                        YamlDocuments.parse(
-                                        "apiVersion: v1\nkind: Pod\nmetadata: {name: %s, namespace: traefik, labels: {app: %s}}\nspec: {nodeName: node2}\nstatus: %s\n"
-                                                .formatted(name, label, status))
-                                .getFirst()));
+                YamlDocuments.parse(
+                                "apiVersion: v1\nkind: Pod\nmetadata: {name: %s, namespace: traefik, labels: {app: %s}}\nspec: {nodeName: node2}\nstatus: %s\n"
+                                        .formatted(name, label, status))
+                        .getFirst());
     }
 
     private void putWaitingPod(String reason, String message) {
@@ -149,25 +147,23 @@ class PodFailureTest {
                                                         "traefik",
                                                         "image",
                                                         "docker.io/library/traefik:v4")))))));
-        assertEquals(Optional.empty(), PodFailure.of(newer, cluster));
+        assertEquals(Optional.empty(), PodFailure.of(newer, cluster.objects()));
         assertTrue(diagnose().isPresent());
     }
 
     private void putEvent(String pod, String timestamp, String message) {
         ObjectRef ref = new ObjectRef("v1", "Event", "traefik", pod + timestamp);
-        cluster.objects.put(
+        cluster.put(
                 ref,
-                new LiveObject(
-                        ref,
-                        Map.of(
-                                "reason",
-                                "FailedCreatePodSandBox",
-                                "message",
-                                message,
-                                "lastTimestamp",
-                                timestamp,
-                                "involvedObject",
-                                Map.of("name", pod))));
+                Map.of(
+                        "reason",
+                        "FailedCreatePodSandBox",
+                        "message",
+                        message,
+                        "lastTimestamp",
+                        timestamp,
+                        "involvedObject",
+                        Map.of("name", pod)));
     }
 
     @Test

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.manifest.AcmeIssuerManifests;
 import dev.hearth.manifest.ArgoCdManifests;
-import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.context.GitOpsRepository;
+import dev.hearth.simulator.fixture.StepFixture;
+import dev.hearth.simulator.fixture.StubGitOpsRepository;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,14 +17,11 @@ class PrunePlanTest {
     private static final ObjectRef ISSUER = AcmeIssuerManifests.PRODUCTION;
     private static final ObjectRef APPLICATION = ArgoCdManifests.application("cert-manager");
     private static final Map<String, Object> HEARTH_LABELS = Map.of("app.kubernetes.io/managed-by", "hearth");
-    private final FakeManifestApi cluster = new FakeManifestApi();
-
-    private KubernetesObjects objects() throws Exception {
-        return cluster.ports().openApiAtVip(FakeManifestApi.spec(), cluster).objects();
-    }
+    private final StepFixture cluster = StepFixture.withVip(1);
+    private final StubGitOpsRepository gitOps = new StubGitOpsRepository(cluster);
 
     private PrunePlan prunePlan() throws Exception {
-        return PrunePlan.of(List.of(ISSUER), objects(), cluster.gitOps());
+        return PrunePlan.of(List.of(ISSUER), cluster.objects(), gitOps);
     }
 
     private List<String> changes() throws Exception {
@@ -33,7 +31,7 @@ class PrunePlanTest {
     }
 
     private void trackIssuer(boolean prunable) {
-        cluster.putLive(
+        cluster.put(
                 ISSUER,
                 Map.of(
                         "metadata",
@@ -42,7 +40,7 @@ class PrunePlanTest {
                                 HEARTH_LABELS,
                                 "annotations",
                                 Map.of("argocd.argoproj.io/tracking-id", "cert-manager:x"))));
-        cluster.putLive(
+        cluster.put(
                 APPLICATION,
                 Map.of(
                         "spec",
@@ -75,15 +73,15 @@ class PrunePlanTest {
     @Test
     void ignoresMissingAndForeignObjects() throws Exception {
         assertEquals(List.of(), changes());
-        cluster.putLive(ISSUER, Map.of("metadata", Map.of("labels", Map.of("app", "mine"))));
+        cluster.put(ISSUER, Map.of("metadata", Map.of("labels", Map.of("app", "mine"))));
         assertEquals(List.of(), changes());
-        cluster.putLive(
+        cluster.put(
                 ISSUER,
                 Map.of(
                         "metadata",
                         Map.of("labels", HEARTH_LABELS, "managedFields", List.of(Map.of("manager", "kubectl")))));
-        assertEquals(List.of(), changes(), "a label can be copied");
-        cluster.putLive(
+        assertEquals(List.of(), changes(), "a copied label does not prove ownership");
+        cluster.put(
                 ISSUER,
                 Map.of(
                         "metadata",
@@ -97,42 +95,43 @@ class PrunePlanTest {
 
     @Test
     void deletesUntrackedObjectImmediately() throws Exception {
-        cluster.putLive(ISSUER, Map.of("metadata", Map.of("labels", HEARTH_LABELS)));
-        prunePlan().execute(objects(), cluster.gitOps(), cluster);
+        cluster.put(ISSUER, Map.of("metadata", Map.of("labels", HEARTH_LABELS)));
+        prunePlan().execute(cluster.objects(), gitOps, cluster);
         assertEquals(List.of("delete " + ISSUER), cluster.events);
     }
 
     @Test
     void removesFileFirstAndDeletesObjectOncePrunable() throws Exception {
         trackIssuer(false);
-        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
+        gitOps.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
         assertEquals(List.of("REMOVE " + ISSUER + " repository", "REMOVE " + ISSUER + " cluster"), changes());
         cluster.onPause = () -> trackIssuer(true);
-        prunePlan().execute(objects(), cluster.gitOps(), cluster);
-        assertEquals(List.of("unwrite " + ISSUER, "sleep", "delete " + ISSUER), cluster.events);
-        assertEquals(List.of(APPLICATION), cluster.annotated, "it is asked to look");
+        prunePlan().execute(cluster.objects(), gitOps, cluster);
+        assertEquals(
+                List.of("remove file " + ISSUER, "annotate " + APPLICATION, "sleep", "delete " + ISSUER),
+                cluster.events);
     }
 
     @Test
     void deletesDirectlyWithoutAutoSync() throws Exception {
         trackIssuer(false);
-        cluster.putLive(APPLICATION, Map.of("spec", Map.of("syncPolicy", Map.of())));
-        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
+        cluster.put(APPLICATION, Map.of("spec", Map.of("syncPolicy", Map.of())));
+        gitOps.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
         assertEquals(List.of("REMOVE " + ISSUER + " cluster"), changes());
-        prunePlan().execute(objects(), cluster.gitOps(), cluster);
+        prunePlan().execute(cluster.objects(), gitOps, cluster);
         assertEquals(List.of("delete " + ISSUER), cluster.events);
     }
 
     @Test
     void stopsWaitingForUnresponsiveArgoCd() throws Exception {
         trackIssuer(false);
-        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
+        gitOps.fileStates.put(ISSUER, GitOpsRepository.FileState.OUTDATED);
         cluster.onPause = () -> {
             if (cluster.events.size() > 100) {
-                throw new AssertionError("waits for ever");
+                throw new AssertionError("the wait never ends");
             }
         };
-        prunePlan().execute(objects(), cluster.gitOps(), cluster);
+        prunePlan().execute(cluster.objects(), gitOps, cluster);
         assertEquals("delete " + ISSUER, cluster.events.getLast());
         assertEquals(60, cluster.events.stream().filter("sleep"::equals).count(), "two minutes");
     }
@@ -140,13 +139,13 @@ class PrunePlanTest {
     @Test
     void keepsObjectWhoseFileUserChanged() throws Exception {
         trackIssuer(false);
-        cluster.fileStates.put(ISSUER, GitOpsRepository.FileState.USER_MODIFIED);
+        gitOps.fileStates.put(ISSUER, GitOpsRepository.FileState.USER_MODIFIED);
         assertEquals(List.of(), changes());
         assertEquals(List.of(ISSUER.toString()), prunePlan().userModified());
-        cluster.putLive(
+        cluster.put(
                 APPLICATION,
                 Map.of("spec", Map.of("syncPolicy", Map.of("automated", Map.of("prune", false, "enabled", false)))));
-        assertEquals(List.of(), changes(), "switched off for a while");
+        assertEquals(List.of(), changes(), "auto-sync is temporarily disabled");
         assertEquals(List.of(ISSUER.toString()), prunePlan().userModified());
     }
 }

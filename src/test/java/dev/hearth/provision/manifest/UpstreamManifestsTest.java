@@ -7,7 +7,8 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.ArtifactRepository;
-import dev.hearth.provision.context.FakePorts;
+import dev.hearth.simulator.fixture.StepFixture;
+import dev.hearth.simulator.model.SimulatedArtifacts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,31 +24,32 @@ class UpstreamManifestsTest {
     Path folder;
 
     private final ReleaseFile file = new ReleaseFile("manifest.yaml", "https://example.com/manifest.yaml", null, null);
-    private final ArtifactRepository artifacts = FakePorts.port(ArtifactRepository.class, (name, arguments) -> {
-        if (name.equals("fetch")) {
-            write("upstream");
-            return fetched();
-        }
-        return Files.exists(folder.resolve("file")) ? Optional.of(fetched()) : Optional.empty();
-    });
-    private final UpstreamManifests upstream = new UpstreamManifests(artifacts, file);
+    private SimulatedArtifacts artifacts;
+    private UpstreamManifests upstream;
     private int builds;
 
     @BeforeEach
     void setUp() throws Exception {
-        write("one");
+        artifacts = new StepFixture(folder, 0).homelab().artifacts();
+        upstream = new UpstreamManifests(artifacts, file);
+        download("one");
     }
 
-    private ArtifactRepository.CachedFile fetched() throws IOException {
-        return new ArtifactRepository.CachedFile(
-                folder.resolve("file"),
-                Files.readString(folder.resolve("file")),
-                1,
-                ArtifactRepository.ChecksumSource.PINNED);
+    private void publish(String name) {
+        artifacts.publish(file, "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + "}\n");
     }
 
-    private void write(String name) throws IOException {
-        Files.writeString(folder.resolve("file"), "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: " + name + "}\n");
+    private void deleteCachedFile() throws IOException {
+        Optional<ArtifactRepository.CachedFile> cached = artifacts.findCached(file);
+        if (cached.isPresent()) {
+            Files.delete(cached.get().file());
+        }
+    }
+
+    private void download(String name) throws Exception {
+        deleteCachedFile();
+        publish(name);
+        artifacts.fetch(file, (done, total) -> {});
     }
 
     private List<String> names(Object dependsOn) throws Exception {
@@ -74,7 +76,7 @@ class UpstreamManifestsTest {
     @Test
     void rebuildsWhenFileOrPlanChanges() throws Exception {
         names("a");
-        write("two");
+        download("two");
         assertEquals(List.of("two"), names("a"));
         names("b");
         assertEquals(3, builds);
@@ -83,7 +85,8 @@ class UpstreamManifestsTest {
     @Test
     void fetchesMissingFile() throws Exception {
         names("a");
-        Files.delete(folder.resolve("file"));
+        deleteCachedFile();
+        publish("upstream");
         assertEquals(List.of("upstream"), names("a"));
     }
 }

@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.metallb;
 
-import static dev.hearth.provision.context.FakePorts.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -13,16 +11,13 @@ import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.manifest.MetalLbManifests;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.node.NodeFacts;
-import dev.hearth.port.CommandResult;
-import dev.hearth.port.RemoteHost;
-import dev.hearth.port.RemoteHosts;
-import dev.hearth.provision.context.ExistingCluster;
-import dev.hearth.provision.context.FakeCluster;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.ApplyManifestsStep;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,13 +26,13 @@ import org.junit.jupiter.api.Test;
 /** In these tests a device responds to ARP for 192.168.5.201, the planned ingress IP. */
 class CreateAddressPoolsStepTest {
     private static final String MAC = "b8:27:eb:99:00:aa";
-    private final FakeCluster cluster = new FakeCluster();
-    private final ClusterSpec spec = FakeCluster.spec(ClusterDraft.Recovery.empty());
+    private final StepFixture cluster = StepFixture.withVip(1);
+    private final ClusterSpec spec = ClusterSpecs.servers(1);
 
     @BeforeEach
-    void setUpExistingCluster() {
-        cluster.outputs =
-                cluster.outputs.with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(spec.firstServer(), true));
+    void setUpMetalLbAndConflictingDevice() {
+        cluster.startDeployment("metallb-system", "controller");
+        cluster.hosts.stub("neighbour 192.168.5.201", MAC + "\n");
     }
 
     @Test
@@ -49,21 +44,21 @@ class CreateAddressPoolsStepTest {
         step().apply(cluster);
         assertEquals(
                 Set.copyOf(MetalLbManifests.pools(spec.addresses())),
-                Set.copyOf(cluster.applied),
-                "side by side, in any order");
+                Set.copyOf(cluster.apis.applied),
+                "the pools are applied in parallel, in any order");
     }
 
     @Test
     void clusterNodeIsNoIpConflict() throws Exception {
         putTraefikPool("192.168.5.210-192.168.5.210");
-        cluster.outputs = cluster.outputs.with(
+        cluster.with(
                 OutputKeys.facts("node1"),
                 NodeFacts.parse("node1", "survey=1\nnet.link=eth0 " + MAC + " 1500\nend=ok\n"));
         step().apply(cluster);
         assertEquals(
                 Set.copyOf(MetalLbManifests.pools(spec.addresses())),
-                Set.copyOf(cluster.applied),
-                "side by side, in any order");
+                Set.copyOf(cluster.apis.applied),
+                "the pools are applied in parallel, in any order");
     }
 
     private void putTraefikPool(String range) {
@@ -80,15 +75,7 @@ class CreateAddressPoolsStepTest {
     }
 
     private CreateAddressPoolsStep step() {
-        RemoteHost host = port(RemoteHost.class, (name, arguments) -> new CommandResult(0, MAC + "\n", ""));
-        StepPorts basePorts = cluster.ports();
-        StepPorts ports = new StepPorts(
-                port(RemoteHosts.class, (name, arguments) -> host),
-                basePorts.apis(),
-                basePorts.artifacts(),
-                basePorts.network(),
-                basePorts.kubeconfigs(),
-                basePorts.kubeconfig());
+        StepPorts ports = cluster.ports();
         return new CreateAddressPoolsStep(
                 new ApplyManifestsStep(
                         StepInfos.onCluster(

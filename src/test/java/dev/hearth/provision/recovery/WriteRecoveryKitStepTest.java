@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.recovery;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
+import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -24,12 +26,15 @@ import dev.hearth.manifest.PrivateCaManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.TraefikManifests;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.provision.context.FakeCluster;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.sealing.SealingKey;
 import dev.hearth.sealing.SealingKeyFixtures;
+import dev.hearth.simulator.fault.SimulatedFault;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,30 +43,30 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class WriteRecoveryKitStepTest {
+    private static final Secret TOKEN = Secret.of("K10aaaa::server:canary-token");
+    private static final String PASSPHRASE = "canary-passphrase";
     private static final Path FILE = Path.of("/home/me/home.kit.age");
     private static final Map<String, String> ACTIVE = Map.of(SealedSecretsManifests.KEY_LABEL, "active");
 
     @TempDir
     Path folder;
 
-    private final FakeCluster cluster = new FakeCluster();
+    private final StepFixture cluster = StepFixture.withVip(1).with(OutputKeys.TOKEN, TOKEN);
 
     @BeforeEach
     void setUpClusterWithKey() {
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
-        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("canary-passphrase"));
+        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of(PASSPHRASE));
     }
 
     @Test
     void writesKitOnceAndVerifiesItOnEveryProbe() throws Exception {
         Files.writeString(folder.resolve("draft.yaml"), "name: home\n");
         Step step = step("USB stick");
-        assertEquals(
-                "absent",
-                assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster)).reason());
+        assertEquals("absent", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         assertTrue(step.isLocalPreparation(), "another computer may have written it");
         step.apply(cluster);
-        assertFalse(step.isLocalPreparation(), "here it would be missed");
+        assertFalse(step.isLocalPreparation(), "this computer wrote the kit, so a missing file counts");
         ProbeResult.Satisfied verified = assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
         assertEquals("1/1 sealing keys open a test value, copy at USB stick", verified.evidence());
         Map<String, Secret> kit = kit();
@@ -72,7 +77,7 @@ class WriteRecoveryKitStepTest {
                         OpenedRecoveryKit.SEALING_KEYS,
                         OpenedRecoveryKit.TOKEN),
                 kit.keySet().stream().sorted().toList());
-        assertEquals(FakeCluster.TOKEN, kit.get(OpenedRecoveryKit.TOKEN));
+        assertEquals(TOKEN, kit.get(OpenedRecoveryKit.TOKEN));
         assertEquals(Secret.of("name: home\n"), kit.get(OpenedRecoveryKit.PLAN));
         String readme =
                 Objects.requireNonNull(kit.get(OpenedRecoveryKit.INSTRUCTIONS)).revealText();
@@ -98,20 +103,18 @@ class WriteRecoveryKitStepTest {
         step.apply(cluster);
         KubernetesManifest renewed = SealedSecretsManifests.key(SealingKeyFixtures.newer());
         cluster.put(renewed);
-        assertEquals(
-                "stale: sealing keys 1/2",
-                assertInstanceOf(ProbeResult.Drifted.class, step.probe(cluster)).reason());
+        assertEquals("stale: sealing keys 1/2", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
         step.apply(cluster);
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
-        cluster.objects.remove(renewed.ref());
+        cluster.remove(renewed.ref());
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
         step.apply(cluster);
-        assertEquals(2, objects(OpenedRecoveryKit.SEALING_KEYS).size(), "what the cluster lost is kept");
+        assertEquals(2, objects(OpenedRecoveryKit.SEALING_KEYS).size(), "the kit keeps a key that the cluster lost");
         assertTrue(
                 Objects.requireNonNull(kit().get(OpenedRecoveryKit.SEALING_KEYS))
                         .revealText()
                         .contains("\nkind: \"List\"\n"),
-                "kubeseal takes no file of several documents");
+                "kubeseal cannot read multi-document files");
     }
 
     @Test
@@ -131,15 +134,14 @@ class WriteRecoveryKitStepTest {
     void detectsKitWithWrongOrDamagedKey() throws Exception {
         Step step = step("desk");
         step.apply(cluster);
-        Map<String, Secret> broken = new java.util.HashMap<>(kit());
+        Map<String, Secret> broken = new HashMap<>(kit());
         broken.put(
                 OpenedRecoveryKit.SEALING_KEYS,
                 Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
-        cluster.kits.put(FILE, broken);
-        assertEquals(
-                "stale: sealing keys 0/1",
-                assertInstanceOf(ProbeResult.Drifted.class, step.probe(cluster)).reason());
+        cluster.putKit(FILE, PASSPHRASE, broken);
+        assertEquals("stale: sealing keys 0/1", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
         broken.put(OpenedRecoveryKit.SEALING_KEYS, Secret.of("- canary: ["));
+        cluster.putKit(FILE, PASSPHRASE, broken);
         assertEquals(ProblemCode.KIT_DAMAGED, applyAndProbeFailure(step));
     }
 
@@ -155,20 +157,21 @@ class WriteRecoveryKitStepTest {
         assertInstanceOf(
                 ProbeResult.Satisfied.class,
                 completeStep().probe(cluster),
-                "an account that is not made yet is nothing to wait for");
+                "an account that does not exist yet is not awaited");
         ObjectRef account = new ObjectRef("v1", "Secret", "cert-manager", "production-account");
         cluster.put(SealedSecretsManifests.plainSecret(
                 account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account"))));
         assertInstanceOf(ProbeResult.Satisfied.class, step("desk").probe(cluster));
         assertEquals(
                 "stale: issuers.yaml",
-                assertInstanceOf(ProbeResult.Drifted.class, completeStep().probe(cluster))
-                        .reason());
+                reasonOf(ProbeResult.Drifted.class, completeStep().probe(cluster)));
         completeStep().apply(cluster);
         assertInstanceOf(ProbeResult.Satisfied.class, completeStep().probe(cluster));
         step("desk").apply(cluster);
         assertInstanceOf(
-                ProbeResult.Satisfied.class, completeStep().probe(cluster), "the first step takes nothing out");
+                ProbeResult.Satisfied.class,
+                completeStep().probe(cluster),
+                "the initial step removes nothing from the kit");
     }
 
     /** A new CA would have to be installed on every device manually. */
@@ -183,8 +186,7 @@ class WriteRecoveryKitStepTest {
                 Map.of("tls.key", Secret.of("canary authority"))));
         assertEquals(
                 "stale: issuers.yaml",
-                assertInstanceOf(ProbeResult.Drifted.class, completeStep().probe(cluster))
-                        .reason());
+                reasonOf(ProbeResult.Drifted.class, completeStep().probe(cluster)));
         completeStep().apply(cluster);
         assertEquals(
                 List.of(PrivateCaManifests.SECRET),
@@ -212,12 +214,13 @@ class WriteRecoveryKitStepTest {
         completeStep().apply(cluster);
         cluster.put(certificate("hearth-ca", "canary of our own"));
         assertInstanceOf(
-                ProbeResult.Satisfied.class, completeStep().probe(cluster), "who has the authority needs no copy");
+                ProbeResult.Satisfied.class,
+                completeStep().probe(cluster),
+                "a certificate from the private CA can be reissued");
         cluster.put(certificate(AcmeIssuerManifests.PRODUCTION.name(), "canary first"));
         assertEquals(
                 "stale: certificate.yaml",
-                assertInstanceOf(ProbeResult.Drifted.class, completeStep().probe(cluster))
-                        .reason());
+                reasonOf(ProbeResult.Drifted.class, completeStep().probe(cluster)));
         completeStep().apply(cluster);
         assertEquals(
                 AcmeIssuerManifests.PRODUCTION.name(),
@@ -227,7 +230,7 @@ class WriteRecoveryKitStepTest {
                                 "metadata",
                                 "annotations")
                         .get(CertManagerManifests.ISSUER_NAME),
-                "cert-manager goes by it");
+                "cert-manager reads this annotation");
         cluster.put(certificate(AcmeIssuerManifests.PRODUCTION.name(), "canary renewed"));
         assertInstanceOf(ProbeResult.Satisfied.class, completeStep().probe(cluster));
     }
@@ -247,8 +250,9 @@ class WriteRecoveryKitStepTest {
         KubernetesManifest kept = SealedSecretsManifests.plainSecret(
                 account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account")));
         for (String name : List.of(OpenedRecoveryKit.ISSUERS, "acme-accounts.yaml")) {
-            cluster.kits.put(
+            cluster.putKit(
                     FILE,
+                    PASSPHRASE,
                     Map.of(
                             OpenedRecoveryKit.TOKEN,
                             Secret.of("K10bbbb::server:old"),
@@ -259,7 +263,7 @@ class WriteRecoveryKitStepTest {
                             Secret.of(kept.yaml())));
             step("desk").apply(cluster);
             assertEquals(List.of(kept), objects(OpenedRecoveryKit.ISSUERS), name);
-            assertEquals(FakeCluster.TOKEN, kit().get(OpenedRecoveryKit.TOKEN));
+            assertEquals(TOKEN, kit().get(OpenedRecoveryKit.TOKEN));
         }
     }
 
@@ -268,34 +272,30 @@ class WriteRecoveryKitStepTest {
         step("desk").apply(cluster);
         assertEquals(
                 "stale: README.txt",
-                assertInstanceOf(ProbeResult.Drifted.class, step("safe").probe(cluster))
-                        .reason());
-        cluster.outputs = cluster.outputs.with(OutputKeys.TOKEN, Secret.of("K10aaaa::server:another"));
+                reasonOf(ProbeResult.Drifted.class, step("safe").probe(cluster)));
+        cluster.with(OutputKeys.TOKEN, Secret.of("K10aaaa::server:another"));
         assertEquals(
                 "stale: server-token",
-                assertInstanceOf(ProbeResult.Drifted.class, step("desk").probe(cluster))
-                        .reason());
+                reasonOf(ProbeResult.Drifted.class, step("desk").probe(cluster)));
     }
 
     @Test
     void reportsWhenNoCopyLocationIsNoted() throws Exception {
         Step step = step("");
         step.apply(cluster);
-        assertTrue(assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster))
-                .evidence()
-                .endsWith(", no copy noted"));
+        assertTrue(evidenceOf(step.probe(cluster)).endsWith(", no copy noted"));
     }
 
     @Test
     void writesNothingWithMissingOrWrongPassphrase() throws Exception {
         Step step = step("desk");
-        cluster.secrets.clear();
-        assertEquals("absent", step.probe(cluster).summary(), "a kit that was deleted is no missing passphrase");
+        cluster.secrets.remove(SecretRef.recoveryPassphrase());
+        assertEquals("absent", step.probe(cluster).summary(), "a deleted kit is not reported as a missing passphrase");
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of(""));
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
-        assertEquals(Map.of(), cluster.kits);
-        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("first"));
+        assertFalse(cluster.homelab().recoveryKits().exists(FILE));
+        cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of(PASSPHRASE));
         step.apply(cluster);
         Map<String, Secret> before = kit();
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("canary second"));
@@ -308,26 +308,23 @@ class WriteRecoveryKitStepTest {
         Step step = step("desk");
         step.apply(cluster);
         step.probe(cluster);
-        cluster.secrets.clear();
-        assertEquals(
-                "1/1 sealing keys proved before, unchanged, copy at desk",
-                assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster))
-                        .evidence());
+        cluster.secrets.remove(SecretRef.recoveryPassphrase());
+        assertEquals("1/1 sealing keys proved before, unchanged, copy at desk", evidenceOf(step.probe(cluster)));
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
-        assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the cluster has a key more");
-        cluster.objects.remove(
-                SealedSecretsManifests.key(SealingKeyFixtures.newer()).ref());
+        assertEquals(
+                ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the cluster has an additional key");
+        cluster.remove(SealedSecretsManifests.key(SealingKeyFixtures.newer()).ref());
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
-        Map<String, Secret> another = new java.util.HashMap<>(kit());
+        Map<String, Secret> another = new HashMap<>(kit());
         another.remove(OpenedRecoveryKit.PLAN);
         another.put(OpenedRecoveryKit.INSTRUCTIONS, Secret.of("another"));
-        cluster.kits.put(FILE, another);
-        assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the file is another");
+        cluster.putKit(FILE, PASSPHRASE, another);
+        assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the kit has changed");
     }
 
     @Test
     void reportsFullDisk() {
-        cluster.diskFull = true;
+        cluster.homelab().setFault(SimulatedFault.KIT_UNWRITABLE, true);
         ProblemException thrown =
                 assertThrows(ProblemException.class, () -> step("desk").apply(cluster));
         assertEquals(ProblemCode.KIT_UNWRITABLE, thrown.problem().code());
@@ -341,7 +338,7 @@ class WriteRecoveryKitStepTest {
                 Secret.of("K10bbbb::server:x"),
                 OpenedRecoveryKit.SEALING_KEYS,
                 Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
-        cluster.kits.put(FILE, other);
+        cluster.putKit(FILE, PASSPHRASE, other);
         assertEquals(ProblemCode.KIT_OF_OTHER_CLUSTER, applyAndProbeFailure(step("desk")));
         assertEquals(other, kit());
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
@@ -371,16 +368,16 @@ class WriteRecoveryKitStepTest {
     }
 
     private Map<String, Secret> kit() {
-        return Objects.requireNonNull(cluster.kits.get(FILE));
+        return cluster.readKit(FILE, PASSPHRASE);
     }
 
     private Step step(String keptAt) {
-        ClusterSpec spec = FakeCluster.spec(new ClusterDraft.Recovery(FILE.toString(), keptAt, ""));
+        ClusterSpec spec = ClusterSpecs.withRecovery(new ClusterDraft.Recovery(FILE.toString(), keptAt, ""));
         return RecoverySteps.initialKitStep(spec, platform(spec), cluster.ports(), cluster.recoveryStorage(folder));
     }
 
     private Step completeStep() {
-        ClusterSpec spec = FakeCluster.spec(new ClusterDraft.Recovery(FILE.toString(), "desk", ""));
+        ClusterSpec spec = ClusterSpecs.withRecovery(new ClusterDraft.Recovery(FILE.toString(), "desk", ""));
         return RecoverySteps.completeKitStep(
                 spec, platform(spec), List.of(), cluster.ports(), cluster.recoveryStorage(folder));
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.removal;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class CheckLocalVolumesStepTest {
     private static final String STORAGE = "/var/lib/rancher/k3s/storage/";
-    private final FakeRemovalCluster cluster = new FakeRemovalCluster(3);
+    private final RemovalFixture cluster = new RemovalFixture(3);
 
     private static String affinityTo(String host) {
         return "nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: ["
@@ -56,14 +57,12 @@ class CheckLocalVolumesStepTest {
         assertEquals("apps/data 5Gi (apps/db-0); disk 5Gi", problem.args().get("volumes"));
         assertEquals(
                 "PersistentVolume pvc-1: " + STORAGE + "pvc-1\nPersistentVolume disk: /mnt/disk", problem.detail());
-        assertEquals(
-                "lost with node3: apps/data 5Gi (apps/db-0); disk 5Gi",
-                assertInstanceOf(ProbeResult.Satisfied.class, probe(true)).evidence());
+        assertEquals("lost with node3: apps/data 5Gi (apps/db-0); disk 5Gi", evidenceOf(probe(true)));
     }
 
     @Test
     void reportsDeadNodesVolumesAsLostNotDeleted() throws Exception {
-        cluster.putServer("node3", false, false);
+        cluster.killDepartingNode();
         cluster.addVolume(
                 "pvc-1",
                 "claimRef: {namespace: apps, name: data}, hostPath: {path: " + STORAGE + "pvc-1}, "

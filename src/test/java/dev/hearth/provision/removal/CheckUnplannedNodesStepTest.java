@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.removal;
 
+import static dev.hearth.simulator.fixture.ProbeResults.evidenceOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
@@ -10,17 +11,14 @@ import dev.hearth.engine.plan.ProbeResult;
 import org.junit.jupiter.api.Test;
 
 class CheckUnplannedNodesStepTest {
-    private final FakeRemovalCluster cluster = new FakeRemovalCluster(3);
+    private final RemovalFixture cluster = new RemovalFixture(3);
 
     @Test
     void reportsNodeMissingFromPlan() throws Exception {
-        cluster.markRunning("node1");
+        cluster.withFacts(1, "old.unit=k3s active\nold.data=server\n");
         assertEquals(
                 "3 nodes, all in the plan",
-                assertInstanceOf(
-                                ProbeResult.Satisfied.class,
-                                new CheckUnplannedNodesStep(cluster.fullSpec(), cluster.ports()).probe(cluster))
-                        .evidence());
+                evidenceOf(new CheckUnplannedNodesStep(cluster.fullSpec(), cluster.ports()).probe(cluster)));
         Problem problem = assertInstanceOf(
                         ProbeResult.Impossible.class,
                         new CheckUnplannedNodesStep(cluster.remainingSpec(), cluster.ports()).probe(cluster))
@@ -33,9 +31,6 @@ class CheckUnplannedNodesStepTest {
     void continuesWhenClusterIsUnreachable() throws Exception {
         assertEquals(
                 "no server says which nodes there are: not known beside node1, node2",
-                assertInstanceOf(
-                                ProbeResult.Satisfied.class,
-                                new CheckUnplannedNodesStep(cluster.remainingSpec(), cluster.ports()).probe(cluster))
-                        .evidence());
+                evidenceOf(new CheckUnplannedNodesStep(cluster.remainingSpec(), cluster.ports()).probe(cluster)));
     }
 }

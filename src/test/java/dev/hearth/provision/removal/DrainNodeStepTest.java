@@ -6,17 +6,23 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
+import dev.hearth.simulator.fixture.RecordingApis;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class DrainNodeStepTest {
-    private final FakeRemovalCluster cluster = new FakeRemovalCluster(3);
+    private final RemovalFixture cluster = new RemovalFixture(3);
     private final DrainNodeStep step =
             new DrainNodeStep(cluster.remainingSpec(), cluster.departingNode(), cluster.ports());
 
@@ -26,8 +32,8 @@ class DrainNodeStepTest {
         cluster.addPod("daemon", "DaemonSet", "", "Running");
         cluster.addPod("done", "Job", "", "Succeeded");
         step.apply(cluster);
-        assertEquals(List.of("web"), cluster.evicted);
-        assertTrue(cluster.cordoned);
+        assertEquals(List.of("web"), evicted());
+        assertTrue(isCordoned());
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
     }
 
@@ -43,37 +49,65 @@ class DrainNodeStepTest {
                         .map(PlannedChange::subject)
                         .filter(subject -> subject.startsWith("for good"))
                         .toList());
-        assertTrue(!cluster.cordoned && cluster.evicted.isEmpty(), "looking changes nothing");
+        assertTrue(!isCordoned() && evicted().isEmpty(), "a probe changes nothing");
     }
 
     @Test
     void retriesWhileDisruptionBudgetBlocks() throws Exception {
         cluster.addPod("one", "ReplicaSet", "", "Running");
         cluster.addPod("two", "ReplicaSet", "", "Running");
-        cluster.blockedEvictions.put("one", 3);
+        blockEviction("one", 3);
+        Instant start = cluster.now();
         step.apply(cluster);
-        assertEquals(List.of("two", "one"), cluster.evicted);
-        assertTrue(cluster.elapsed.toSeconds() >= 15, cluster.elapsed::toString);
+        assertEquals(List.of("two", "one"), evicted());
+        assertTrue(Duration.between(start, cluster.now()).toSeconds() >= 15, cluster.events::toString);
     }
 
     @Test
     void namesPodWhenEvictionStaysBlocked() {
         cluster.addPod("one", "ReplicaSet", "", "Running");
-        cluster.blockedEvictions.put("one", Integer.MAX_VALUE);
+        blockEviction("one", Integer.MAX_VALUE);
         Problem problem =
                 assertThrows(ProblemException.class, () -> step.apply(cluster)).problem();
         assertEquals(ProblemCode.EVICTION_BLOCKED, problem.code());
         assertEquals("one", problem.args().get("pod"));
         assertEquals(RetryHint.AFTER_FIX, problem.retry());
-        assertEquals(List.of(), cluster.evicted);
+        assertEquals(List.of(), evicted());
     }
 
     @Test
     void skipsEvictionOnDeadNode() throws Exception {
-        cluster.putServer("node3", false, false);
+        cluster.killDepartingNode();
         cluster.addPod("web", "ReplicaSet", "", "Running");
         step.apply(cluster);
-        assertEquals(List.of(), cluster.evicted);
+        assertEquals(List.of(), evicted());
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
+    }
+
+    /** Rejects a pod's eviction a number of times, as a PodDisruptionBudget does. */
+    private void blockEviction(String pod, int times) {
+        AtomicInteger remaining = new AtomicInteger(times);
+        cluster.apis.intercept((verb, ref) -> {
+            if (verb == RecordingApis.Verb.EVICT && ref.name().equals(pod) && remaining.getAndDecrement() > 0) {
+                throw Problem.blocking(ProblemCode.EVICTION_BLOCKED, Map.of("pod", pod))
+                        .withRetry(RetryHint.SOON)
+                        .asException();
+            }
+        });
+    }
+
+    private List<String> evicted() {
+        return cluster.apis.requested(RecordingApis.Verb.EVICT).stream()
+                .map(ObjectRef::name)
+                .toList();
+    }
+
+    private boolean isCordoned() throws Exception {
+        return cluster.objects()
+                .get(new ObjectRef("v1", "Node", "", "node3"))
+                .orElseThrow()
+                .text("spec", "unschedulable")
+                .orElseThrow()
+                .equals("true");
     }
 }

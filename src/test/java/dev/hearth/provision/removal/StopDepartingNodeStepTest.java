@@ -9,51 +9,50 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class StopDepartingNodeStepTest {
-    private static final String DISABLED_RUNNING =
-            "LoadState=loaded\nUnitFileState=disabled\nActiveState=active\nSubState=running\n";
-    private static final String DISABLED_STOPPED =
-            "LoadState=loaded\nUnitFileState=disabled\nActiveState=inactive\nSubState=dead\n";
 
     @Test
     void stopsK3sOnlyWhenQuorumAllows() throws Exception {
-        assertEquals(List.of("halt"), applyAndListCommands(new FakeRemovalCluster(3).withReachableNode()));
+        assertEquals(List.of("halt"), applyAndListCommands(new RemovalFixture(3).withReachableNode()));
         assertEquals(
                 List.of("retire"),
-                applyAndListCommands(new FakeRemovalCluster(2).withReachableNode()),
-                "one of two is needed until it is no member");
-        FakeRemovalCluster four = new FakeRemovalCluster(4).withReachableNode();
-        four.unreachable.add("node1");
-        assertEquals(List.of("retire"), applyAndListCommands(four), "three of four are up, and three are needed");
+                applyAndListCommands(new RemovalFixture(2).withReachableNode()),
+                "quorum needs the server until it leaves etcd");
+        RemovalFixture four = new RemovalFixture(4).withReachableNode();
+        four.stopK3s("node2");
+        assertEquals(
+                List.of("retire"), applyAndListCommands(four), "three of four servers are up, and quorum needs three");
     }
 
     @Test
     void isSatisfiedOnceServiceCannotRestart() throws Exception {
-        assertInstanceOf(
-                ProbeResult.Needed.class, probe(new FakeRemovalCluster(3).withReachableNode(), DISABLED_RUNNING));
-        assertInstanceOf(
-                ProbeResult.Satisfied.class, probe(new FakeRemovalCluster(3).withReachableNode(), DISABLED_STOPPED));
-        assertInstanceOf(
-                ProbeResult.Satisfied.class, probe(new FakeRemovalCluster(2).withReachableNode(), DISABLED_RUNNING));
+        RemovalFixture stopped = new RemovalFixture(3).withReachableNode();
+        stopped.stopK3s("node3");
+
+        assertInstanceOf(ProbeResult.Needed.class, probeDisabled(new RemovalFixture(3).withReachableNode()));
+        assertInstanceOf(ProbeResult.Satisfied.class, probeDisabled(stopped));
+        assertInstanceOf(ProbeResult.Satisfied.class, probeDisabled(new RemovalFixture(2).withReachableNode()));
     }
 
     @Test
     void skipsUnreachableNode() throws Exception {
-        FakeRemovalCluster cluster = new FakeRemovalCluster(3);
-        assertInstanceOf(ProbeResult.Satisfied.class, probe(cluster, DISABLED_RUNNING));
-        assertEquals(List.of(), cluster.commands);
+        RemovalFixture cluster = new RemovalFixture(3);
+        assertInstanceOf(ProbeResult.Satisfied.class, probeDisabled(cluster));
+        assertEquals(List.of(), cluster.hosts.commands);
     }
 
-    private static ProbeResult probe(FakeRemovalCluster cluster, String unit) throws Exception {
-        cluster.unitState = unit;
+    private static ProbeResult probeDisabled(RemovalFixture cluster) throws Exception {
+        cluster.node(cluster.departingNode().name()).service().disableAutoRestart();
         return new StopDepartingNodeStep(cluster.remainingSpec(), cluster.departingNode(), cluster.ports())
                 .probe(cluster);
     }
 
-    private static List<String> applyAndListCommands(FakeRemovalCluster cluster) throws Exception {
+    private static List<String> applyAndListCommands(RemovalFixture cluster) throws Exception {
         StopDepartingNodeStep step =
                 new StopDepartingNodeStep(cluster.remainingSpec(), cluster.departingNode(), cluster.ports());
         assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster));
         step.apply(cluster);
-        return cluster.commands;
+        return cluster.hosts.commandNames().stream()
+                .filter(name -> !name.equals("unit-state") && !name.equals("read-file"))
+                .toList();
     }
 }

@@ -15,7 +15,7 @@ class UpdatePlanFileStepTest {
     /** Otherwise a cluster that is degraded for another reason would keep the node in the plan forever. */
     @Test
     void updatesPlanEvenIfVerificationFails() {
-        FakeRemovalCluster cluster = new FakeRemovalCluster(3);
+        RemovalFixture cluster = new RemovalFixture(3);
         Plan plan = RemovalPlanFactory.removeNodePlan(
                 cluster.remainingSpec(),
                 new NodeRemoval(cluster.departingNode(), new AcceptedRisks(true, false), new FakeInventory()),
@@ -23,7 +23,7 @@ class UpdatePlanFileStepTest {
         assertTrue(dependsOn(plan, RemovalStepIds.DELETE_NODE)
                 && dependsOn(plan, RemovalStepIds.uninstall(cluster.departingNode())));
         assertFalse(dependsOn(plan, StepIds.VERIFY));
-        assertEquals(RemovalStepIds.PLAN_FILE, plan.info(plan.size() - 1).id(), "last all the same");
+        assertEquals(RemovalStepIds.PLAN_FILE, plan.info(plan.size() - 1).id(), "the step still runs last");
     }
 
     private static boolean dependsOn(Plan plan, StepId prerequisite) {

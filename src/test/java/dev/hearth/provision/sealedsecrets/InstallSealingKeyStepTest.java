@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.sealedsecrets;
 
+import static dev.hearth.simulator.fixture.ProbeResults.reasonOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,7 +21,7 @@ import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.manifest.YamlDocuments;
-import dev.hearth.provision.context.FakeCluster;
+import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.PlatformOutputKeys;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.recovery.OpenedRecoveryKit;
@@ -28,7 +29,10 @@ import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
 import dev.hearth.sealing.SealingKeyFixtures;
 import dev.hearth.sealing.SealingKeyRing;
+import dev.hearth.simulator.fixture.ClusterSpecs;
+import dev.hearth.simulator.fixture.StepFixture;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -45,27 +49,28 @@ class InstallSealingKeyStepTest {
     private static final ObjectRef CONTROLLER =
             new ObjectRef("apps/v1", "Deployment", "kube-system", "sealed-secrets-controller");
 
-    private final FakeCluster cluster = new FakeCluster();
+    private static final Secret TOKEN = Secret.of("K10aaaa::server:canary-token");
+    private final StepFixture cluster = StepFixture.withVip(1).with(OutputKeys.TOKEN, TOKEN);
 
     @Test
     void createsLabelledKeyInClusterWithoutKeys() throws Exception {
         InstallSealingKeyStep step = step("");
         assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster));
         step.apply(cluster);
-        assertEquals(1, cluster.applied.size());
+        assertEquals(1, cluster.apis.applied.size());
         assertEquals(
                 1,
-                cluster.list("v1", "Secret", "kube-system", "sealedsecrets.bitnami.com/sealed-secrets-key=active")
+                cluster.objects()
+                        .list("v1", "Secret", "kube-system", "sealedsecrets.bitnami.com/sealed-secrets-key=active")
                         .size());
         assertEquals(
                 "kubernetes.io/tls",
-                cluster.objects.values().iterator().next().text("type").orElseThrow());
+                cluster.stored(newSecrets().getFirst()).text("type").orElseThrow());
         SealingKeyRing keys = probeKeys(step);
         assertEquals(
-                NOW.plus(java.time.Duration.ofDays(3650)),
-                keys.newest().certificate().notAfter());
+                NOW.plus(Duration.ofDays(3650)), keys.newest().certificate().notAfter());
         step.apply(cluster);
-        assertEquals(1, cluster.applied.size(), "twice has the effect of once");
+        assertEquals(1, cluster.apis.applied.size(), "applying is idempotent");
         assertFalse(cluster.log.toString().contains("MII"));
     }
 
@@ -131,13 +136,13 @@ class InstallSealingKeyStepTest {
                     "K10bbbb::server:x",
                     SealedSecretsManifests.plainSecret(
                             token, "bootstrap.kubernetes.io/token", Map.of("theirs", "yes"), data));
-            cluster.objects.clear();
+            newSecrets().forEach(cluster::remove);
             step(OLD_KIT.toString()).apply(cluster);
             KubernetesManifest expected = SealedSecretsManifests.key(SealingKeyFixtures.upstream());
             ObjectRef expectedRef =
                     name.startsWith("sealed") ? new ObjectRef("v1", "Secret", "kube-system", name) : expected.ref();
-            assertEquals(List.of(expectedRef), List.copyOf(cluster.objects.keySet()));
-            LiveObject key = cluster.objects.values().iterator().next();
+            assertEquals(List.of(expectedRef), newSecrets());
+            LiveObject key = cluster.stored(newSecrets().getFirst());
             assertEquals(
                     YamlDocuments.mutableContent(expected).get("data"),
                     key.content().get("data"));
@@ -152,9 +157,7 @@ class InstallSealingKeyStepTest {
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         cluster.secrets.put(SecretRef.restorePassphrase(), Secret.of("old"));
         InstallSealingKeyStep step = step(OLD_KIT.toString());
-        assertEquals(
-                "1 keys of the kit absent",
-                assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster)).reason());
+        assertEquals("1 keys of the kit absent", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         step.apply(cluster);
         assertEquals(2, probeKeys(step).all().size());
     }
@@ -165,7 +168,7 @@ class InstallSealingKeyStepTest {
     @Test
     void restartsControllerForAddedKeys() throws Exception {
         ObjectRef pod = new ObjectRef("v1", "Pod", "kube-system", "sealed-secrets-controller-1");
-        cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
+        putKeyWithMetadata(SealedSecretsManifests.key(SealingKeyFixtures.newer()), Map.of("resourceVersion", "6"));
         putObject(
                 CONTROLLER,
                 Map.of(),
@@ -176,23 +179,21 @@ class InstallSealingKeyStepTest {
         putKit(OLD_KIT, "K10bbbb::server:x", SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         cluster.secrets.put(SecretRef.restorePassphrase(), Secret.of("old"));
         step(OLD_KIT.toString()).apply(cluster);
-        assertFalse(cluster.objects.containsKey(pod));
+        assertFalse(cluster.exists(pod));
 
         // The run was interrupted before the pod was deleted, or the key was added manually.
         putObject(pod, Map.of("labels", Map.of("name", "sealed-secrets"), "resourceVersion", "7"), "status", Map.of());
         putKeyWithMetadata(SealedSecretsManifests.key(SealingKeyFixtures.upstream()), Map.of("resourceVersion", "8"));
         assertEquals(
-                "keys came after the controller's start",
-                assertInstanceOf(ProbeResult.Needed.class, step("").probe(cluster))
-                        .reason());
+                "keys came after the controller's start", reasonOf(ProbeResult.Needed.class, step("").probe(cluster)));
         step("").apply(cluster);
-        assertFalse(cluster.objects.containsKey(pod));
+        assertFalse(cluster.exists(pod));
 
         putObject(pod, Map.of("labels", Map.of("name", "sealed-secrets"), "resourceVersion", "7"), "status", Map.of());
         putKeyWithMetadata(
                 SealedSecretsManifests.key(SealingKeyFixtures.upstream()),
                 Map.of("resourceVersion", "8", "generateName", "sealed-secrets-key"));
-        assertEquals(2, probeKeys(step("")).all().size(), "it knows what it made itself");
+        assertEquals(2, probeKeys(step("")).all().size(), "the controller already has a key that it generated");
     }
 
     @Test
@@ -206,16 +207,14 @@ class InstallSealingKeyStepTest {
                         .problem()
                         .code());
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("own"));
-        assertEquals(
-                "another key is asked for",
-                assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster)).reason());
+        assertEquals("another key is asked for", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         step.apply(cluster);
         assertEquals(
                 SealingKeyFixtures.upstream().certificate(),
                 probeKeys(step).all().getLast().certificate(),
-                "the new one seals, though the other is of the same hour");
+                "the new key is used for sealing, even if both are equally old");
         step.apply(cluster);
-        assertEquals(2, probeKeys(step).all().size(), "twice has the effect of once, and the old one stays");
+        assertEquals(2, probeKeys(step).all().size(), "applying is idempotent and keeps the old key");
     }
 
     private void putKeyWithMetadata(KubernetesManifest key, Map<String, Object> extraMetadata) {
@@ -223,38 +222,34 @@ class InstallSealingKeyStepTest {
         Map<String, Object> metadata = new TreeMap<>(extraMetadata);
         metadata.put("labels", Map.of(SealedSecretsManifests.KEY_LABEL, "active"));
         content.put("metadata", metadata);
-        cluster.objects.put(key.ref(), new LiveObject(key.ref(), content));
+        cluster.put(key.ref(), content);
     }
 
     private void putObject(ObjectRef ref, Map<String, Object> metadata, String part, Map<String, Object> value) {
-        cluster.objects.put(ref, new LiveObject(ref, Map.of("metadata", metadata, part, value)));
+        cluster.put(ref, Map.of("metadata", metadata, part, value));
     }
 
     @Test
     void restoresKeysNewerThanSnapshotFromOwnKit() throws Exception {
         putKit(
                 OWN_KIT,
-                FakeCluster.TOKEN.revealText(),
+                TOKEN.revealText(),
                 SealedSecretsManifests.key(SealingKeyFixtures.upstream()),
                 SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         InstallSealingKeyStep step = step("");
-        assertEquals(
-                1,
-                probeKeys(step).all().size(),
-                "nobody is asked for a passphrase that a cluster with keys can do without");
+        assertEquals(1, probeKeys(step).all().size(), "a cluster that has keys needs no passphrase");
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("own"));
-        assertEquals(
-                "1 keys of the kit absent",
-                assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster)).reason());
+        assertEquals("1 keys of the kit absent", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         step.apply(cluster);
         assertEquals(
                 SealingKeyFixtures.newer().certificate(),
                 probeKeys(step).newest().certificate());
-        cluster.objects.remove(
-                SealedSecretsManifests.key(SealingKeyFixtures.newer()).ref());
+        cluster.remove(SealedSecretsManifests.key(SealingKeyFixtures.newer()).ref());
         assertInstanceOf(
-                ProbeResult.Needed.class, step.probe(cluster), "that nothing was absent was known of other keys");
+                ProbeResult.Needed.class,
+                step.probe(cluster),
+                "the cached verification was for a different set of keys");
     }
 
     @Test
@@ -263,7 +258,7 @@ class InstallSealingKeyStepTest {
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         putKit(
                 OWN_KIT,
-                FakeCluster.TOKEN.revealText(),
+                TOKEN.revealText(),
                 SealedSecretsManifests.key(SealingKeyFixtures.upstream()),
                 SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         cluster.put(SealedSecretsManifests.plainSecret(
@@ -272,13 +267,11 @@ class InstallSealingKeyStepTest {
                 Map.of(SealedSecretsManifests.KEY_LABEL, "compromised"),
                 Map.of()));
         assertEquals(1, probeKeys(step("")).all().size());
-        cluster.objects.remove(
-                SealedSecretsManifests.key(SealingKeyFixtures.newer()).ref());
+        cluster.remove(SealedSecretsManifests.key(SealingKeyFixtures.newer()).ref());
         putKit(OWN_KIT, "K10bbbb::server:x", SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         assertEquals(1, probeKeys(step("")).all().size());
-        cluster.kits.put(
-                OWN_KIT,
-                Map.of(OpenedRecoveryKit.TOKEN, FakeCluster.TOKEN, OpenedRecoveryKit.SEALING_KEYS, Secret.of("[")));
+        cluster.putKit(
+                OWN_KIT, "own", Map.of(OpenedRecoveryKit.TOKEN, TOKEN, OpenedRecoveryKit.SEALING_KEYS, Secret.of("[")));
         assertEquals(1, probeKeys(step("")).all().size());
     }
 
@@ -287,17 +280,15 @@ class InstallSealingKeyStepTest {
         assertEquals(ProblemCode.KIT_MISSING, applyAndProbeFailure(step(OLD_KIT.toString())));
         putKit(OLD_KIT, "K10bbbb::server:x", SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step(OLD_KIT.toString())));
-        assertEquals(List.of(), cluster.applied);
+        assertEquals(List.of(), cluster.apis.applied);
     }
 
     @Test
     void restoresLostKeysFromOwnKit() throws Exception {
-        putKit(OWN_KIT, FakeCluster.TOKEN.revealText(), SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
+        putKit(OWN_KIT, TOKEN.revealText(), SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("own"));
         InstallSealingKeyStep step = step("");
-        assertEquals(
-                "0 keys; 1 in the kit",
-                assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster)).reason());
+        assertEquals("0 keys; 1 in the kit", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         step.apply(cluster);
         assertEquals(
                 SealingKeyFixtures.upstream().certificate(),
@@ -309,7 +300,7 @@ class InstallSealingKeyStepTest {
         putKit(OWN_KIT, "K10bbbb::server:x", SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("own"));
         assertEquals(ProblemCode.KIT_OF_OTHER_CLUSTER, applyAndProbeFailure(step("")));
-        assertEquals(List.of(), cluster.applied);
+        assertEquals(List.of(), cluster.apis.applied);
     }
 
     private ProblemCode applyAndProbeFailure(InstallSealingKeyStep step) {
@@ -322,8 +313,9 @@ class InstallSealingKeyStepTest {
     private void putKit(Path file, String token, KubernetesManifest... keys) {
         String yaml = String.join(
                 "---\n", List.of(keys).stream().map(KubernetesManifest::yaml).toList());
-        cluster.kits.put(
+        cluster.putKit(
                 file,
+                file.equals(OWN_KIT) ? "own" : "old",
                 Map.of(OpenedRecoveryKit.TOKEN, Secret.of(token), OpenedRecoveryKit.SEALING_KEYS, Secret.of(yaml)));
     }
 
@@ -339,7 +331,7 @@ class InstallSealingKeyStepTest {
     }
 
     private InstallSealingKeyStep step(String restore, RecoveryStorage storage) {
-        ClusterSpec spec = FakeCluster.spec(new ClusterDraft.Recovery(OWN_KIT.toString(), "desk", restore));
+        ClusterSpec spec = ClusterSpecs.withRecovery(new ClusterDraft.Recovery(OWN_KIT.toString(), "desk", restore));
         PlatformSpec platform = Objects.requireNonNull(spec.platform());
         return new InstallSealingKeyStep(
                 StepInfos.onCluster(
@@ -349,5 +341,12 @@ class InstallSealingKeyStepTest {
                 cluster.ports(),
                 storage,
                 InstantSource.fixed(NOW));
+    }
+
+    /** Returns the Secrets other than those that k3s creates. */
+    private List<ObjectRef> newSecrets() {
+        return cluster.refs("Secret").stream()
+                .filter(ref -> !ref.name().endsWith(".k3s"))
+                .toList();
     }
 }

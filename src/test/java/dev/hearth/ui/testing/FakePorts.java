@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.provision.context;
+package dev.hearth.ui.testing;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
