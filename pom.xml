@@ -39,7 +39,7 @@
     <fx.test.args>-Dglass.platform=Headless -Dprism.order=sw -Djavafx.animation.pulse=10 -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=1</fx.test.args>
     <!-- Use the C2 compiler only for code that stays hot, such as key generation. Most tests end before C2 pays
          off. -->
-    <test.jvm.args>-XX:+UseSerialGC -Xmn256m -XX:MetaspaceSize=384m -XX:+DisableExplicitGC -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=200000</test.jvm.args>
+    <test.jvm.args>-XX:+UseSerialGC -Xms400m -Xmn256m -XX:MetaspaceSize=384m -XX:+DisableExplicitGC -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=200000</test.jvm.args>
     <test.args>${test.jvm.args} ${fx.test.args} --enable-native-access=ALL-UNNAMED -Dfile.encoding=UTF-8 -Djava.awt.headless=true</test.args>
     <test.groups/>
     <test.excluded.groups>lab,desk,bench</test.excluded.groups>
@@ -380,6 +380,7 @@
             <!-- javac ends before the C2 compiler pays off. These options halve its run time. -->
             <arg>-J-XX:TieredStopAtLevel=1</arg>
             <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-Xms400m</arg>
             <arg>-J-Xmn256m</arg>
           </compilerArgs>
         </configuration>
