@@ -311,7 +311,7 @@ class ArchitectureTest {
                     "dev.hearth.simulator..",
                     "dev.hearth.bootstrap..",
                     "dev.hearth.engine.execution..")
-            .because("the window shows plans and events; what makes them is wired behind the Workbench");
+            .because("the window shows plans and events; what makes them is wired behind the Adapters");
 
     @ArchTest
     static final ArchRule PAGES_ARE_INDEPENDENT = slices().matching("dev.hearth.ui.page.(*)..")

@@ -3,12 +3,12 @@ package dev.hearth;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageStatus;
 import java.io.IOException;

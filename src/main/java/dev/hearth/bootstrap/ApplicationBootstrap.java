@@ -3,6 +3,7 @@ package dev.hearth.bootstrap;
 
 import dev.hearth.adapter.desktop.CommandDesktopSession;
 import dev.hearth.adapter.storage.AppFolders;
+import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.cli.HearthCommand;
 import dev.hearth.cli.Terminal;
@@ -11,11 +12,10 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.DesktopSession;
 import dev.hearth.port.PreferencesStore;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.fx.UiThread;
+import dev.hearth.ui.window.AdaptersFactory;
 import dev.hearth.ui.window.HearthApplication;
 import dev.hearth.ui.window.MainWindow;
-import dev.hearth.ui.window.WorkbenchFactory;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -45,7 +45,8 @@ public final class ApplicationBootstrap {
                 folders.state().resolve("faults"),
                 home,
                 InstantSource.system(),
-                fault -> Terminal.forCurrentProcess(arguments).printProblem(fault));
+                fault -> Terminal.forCurrentProcess(new JacksonJsonFormat(), arguments)
+                        .printProblem(fault));
         Thread.setDefaultUncaughtExceptionHandler(errorHandler);
         try {
             return new ApplicationBootstrap(errorHandler, new ProcessPreferences(folders)).execute(arguments);
@@ -59,8 +60,8 @@ public final class ApplicationBootstrap {
         if (arguments.length == 0) {
             return openDefaultWindow();
         }
-        HearthCommand command =
-                new HearthCommand(this::createRealWorkbench, this::createPracticeWorkbench, this::openWindow);
+        HearthCommand command = new HearthCommand(
+                this::createRealAdapters, this::createPracticeAdapters, new JacksonJsonFormat(), this::openWindow);
         return command.createCommandLine(arguments)
                 .setExecutionExceptionHandler((thrown, commandLine, parsed) -> {
                     errorHandler.uncaughtException(Thread.currentThread(), thrown);
@@ -69,17 +70,17 @@ public final class ApplicationBootstrap {
                 .execute(arguments);
     }
 
-    private Workbench createRealWorkbench() {
-        return registerSecrets(RealWorkbench.forCurrentUser(preferences.folders()));
+    private Adapters createRealAdapters() {
+        return registerSecrets(RealAdapters.forCurrentUser(preferences.folders()));
     }
 
-    private Workbench createPracticeWorkbench() {
-        return registerSecrets(PracticeWorkbench.create());
+    private Adapters createPracticeAdapters() {
+        return registerSecrets(PracticeAdapters.create());
     }
 
-    private Workbench registerSecrets(Workbench workbench) {
-        errorHandler.addSecretStore(workbench.secrets());
-        return workbench;
+    private Adapters registerSecrets(Adapters adapters) {
+        errorHandler.addSecretStore(adapters.secrets());
+        return adapters;
     }
 
     /** Opens the window without loading the CLI classes. Used when there are no arguments. */
@@ -87,7 +88,7 @@ public final class ApplicationBootstrap {
         try {
             return openWindow(new WindowRequest.Welcome());
         } catch (ProblemException e) {
-            Terminal.forCurrentProcess().printProblem(e.problem());
+            Terminal.forCurrentProcess(new JacksonJsonFormat()).printProblem(e.problem());
             return ExitCodes.FAILED;
         }
     }
@@ -96,7 +97,7 @@ public final class ApplicationBootstrap {
         switch (request) {
             case WindowRequest.Welcome home -> openOrActivateWindow(Optional.empty());
             case WindowRequest.Practice practice ->
-                HearthApplication.open(new WindowWorkbenches(), MainWindow::startPractice);
+                HearthApplication.open(new WindowAdaptersFactory(), MainWindow::startPractice);
             case WindowRequest.PlanFile plan -> openOrActivateWindow(Optional.of(plan.file()));
             case WindowRequest.SelfCheck check -> {
                 return InstallationSelfCheck.run(check.out(), check.includeWindow());
@@ -113,7 +114,7 @@ public final class ApplicationBootstrap {
         Path socket = preferences.folders().state().resolve("window");
         if (!SingleInstance.activateExisting(socket, plan)) {
             AtomicReference<Optional<SingleInstance>> instance = new AtomicReference<>(Optional.empty());
-            HearthApplication.open(new WindowWorkbenches(), window -> {
+            HearthApplication.open(new WindowAdaptersFactory(), window -> {
                 plan.ifPresent(window.session()::open);
                 instance.set(SingleInstance.claim(socket, requestedPlan -> activateWindow(window, requestedPlan)));
             });
@@ -127,15 +128,15 @@ public final class ApplicationBootstrap {
         return shown.completeOnTimeout(false, 2, TimeUnit.SECONDS).join();
     }
 
-    private final class WindowWorkbenches implements WorkbenchFactory {
+    private final class WindowAdaptersFactory implements AdaptersFactory {
         @Override
-        public Workbench real() {
-            return createRealWorkbench();
+        public Adapters real() {
+            return createRealAdapters();
         }
 
         @Override
-        public Workbench practice() {
-            return ApplicationBootstrap.this.createPracticeWorkbench();
+        public Adapters practice() {
+            return ApplicationBootstrap.this.createPracticeAdapters();
         }
 
         @Override

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.bootstrap;
 
+import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.cli.HearthCommand;
-import dev.hearth.ui.Workbench;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -14,14 +14,14 @@ import java.util.function.Supplier;
  * The CLI part of the self-check. Runs two commands on simulated homelabs: one builds a cluster, and one queries the
  * status where no cluster exists.
  */
-record CliSelfCheck(Supplier<? extends Workbench> workbenchFactory) {
+record CliSelfCheck(Supplier<? extends Adapters> adaptersFactory) {
     String check() throws Exception {
         run(ExitCodes.OK, "practice", "--headless");
         // Temporary files are readable only by their owner, as a secrets file must be.
         Path plan = Files.createTempFile("hearth", ".yaml");
         Path secrets = Files.createTempFile("hearth", ".yaml");
-        try (Workbench workbench = workbenchFactory.get()) {
-            workbench.planFiles().write(workbench.initialDraft(), plan);
+        try (Adapters adapters = adaptersFactory.get()) {
+            adapters.planFiles().write(adapters.initialDraft(), plan);
             Files.writeString(secrets, "ssh-password: practice\nsudo-password: practice\n");
             run(ExitCodes.BROKEN, "status", plan.toString(), "--secrets", secrets.toString());
         } finally {
@@ -34,7 +34,8 @@ record CliSelfCheck(Supplier<? extends Workbench> workbenchFactory) {
     private void run(int expectedExitCode, String... args) {
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output, true);
-        int exitCode = new HearthCommand(workbenchFactory, workbenchFactory, opening -> ExitCodes.OK)
+        int exitCode = new HearthCommand(
+                        adaptersFactory, adaptersFactory, new JacksonJsonFormat(), opening -> ExitCodes.OK)
                 .createCommandLine(args)
                 .setOut(out)
                 .setErr(out)

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.bootstrap;
 
+import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -12,13 +14,12 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.PreferencesStore;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.fx.Fonts;
 import dev.hearth.ui.fx.UiThread;
+import dev.hearth.ui.window.AdaptersFactory;
 import dev.hearth.ui.window.HearthApplication;
 import dev.hearth.ui.window.MainWindow;
 import dev.hearth.ui.window.UiSelfCheck;
-import dev.hearth.ui.window.WorkbenchFactory;
 import dev.hearth.ui.wizard.PageId;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -66,7 +67,7 @@ final class InstallationSelfCheck {
                 System.setProperty("prism.order", "sw");
             }
             HearthApplication.open(
-                    new SimulatedWorkbenches(),
+                    new SimulatedAdaptersFactory(),
                     opened -> Thread.ofPlatform().name("self-check").start(() -> check.checkWindow(opened)));
         } else {
             check.checkCommands();
@@ -98,7 +99,7 @@ final class InstallationSelfCheck {
     }
 
     private void checkCommands() {
-        runCheck("commands", new CliSelfCheck(new SimulatedWorkbenches()::practice)::check);
+        runCheck("commands", new CliSelfCheck(new SimulatedAdaptersFactory()::practice)::check);
         String classList = System.getProperty("hearth.classes");
         if (classList != null) {
             runCheck("classes", () -> loadClasses(Path.of(classList)));
@@ -201,12 +202,12 @@ final class InstallationSelfCheck {
     }
 
     /** Pins the host keys of the simulated nodes, because there is no user to confirm them. */
-    private static void trustHostKeys(PracticeWorkbench workbench) {
+    private static void trustHostKeys(PracticeAdapters adapters) {
         try {
-            for (NodeSpec node : Objects.requireNonNull(
-                            workbench.check(workbench.initialDraft()).spec())
+            for (NodeSpec node : Objects.requireNonNull(ClusterDraftValidator.validate(adapters.initialDraft())
+                            .spec())
                     .nodes()) {
-                workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+                adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
             }
         } catch (ProblemException e) {
             throw new IllegalStateException(e);
@@ -216,23 +217,23 @@ final class InstallationSelfCheck {
         }
     }
 
-    /** Uses the simulator for the real workbench too. */
-    private record SimulatedWorkbenches() implements WorkbenchFactory {
+    /** Uses the simulator in place of the real homelab too. */
+    private record SimulatedAdaptersFactory() implements AdaptersFactory {
         @Override
         public PreferencesStore preferences() {
             return new InMemoryPreferencesStore();
         }
 
         @Override
-        public Workbench real() {
+        public Adapters real() {
             return practice();
         }
 
         @Override
-        public Workbench practice() {
-            PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
-            trustHostKeys(workbench);
-            return workbench;
+        public Adapters practice() {
+            PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
+            trustHostKeys(adapters);
+            return adapters;
         }
     }
 }

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.bootstrap;
 
+import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.simulator.SimulatedHomelab;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.ui.Workbench.InjectableFault;
 import java.util.Locale;
 import java.util.Optional;
 

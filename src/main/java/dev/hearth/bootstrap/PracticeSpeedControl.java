@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.bootstrap;
 
+import dev.hearth.application.practice.SimulationSpeed;
 import dev.hearth.simulator.clock.AcceleratedClock;
-import dev.hearth.ui.Workbench.SimulationSpeed;
 
 /** Exposes the speed of the simulated homelab's clock to the UI. */
 record PracticeSpeedControl(AcceleratedClock clock) implements SimulationSpeed {

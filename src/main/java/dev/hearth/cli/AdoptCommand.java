@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.adapter.storage.SecretsFile;
+import dev.hearth.application.ImportCluster;
 import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
@@ -10,7 +10,6 @@ import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.ui.Workbench;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,17 +17,27 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code hearth adopt}: generates a plan file from an existing cluster. */
-final class AdoptCommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "the plan file to write; it must not be there yet")
+@Command(
+        name = "adopt",
+        mixinStandardHelpOptions = true,
+        description =
+                "Generate a plan file from an existing k3s cluster (read-only). Exit code 2: the plan file needs to be completed.")
+final class AdoptCommand extends Subcommand {
+    @Parameters(index = "0", paramLabel = "FILE", description = "The plan file to write. It must not exist yet.")
     @Nullable
     Path file;
 
-    @Option(names = "--name", required = true, paramLabel = "NAME", description = "what to call the cluster")
+    @Option(
+            names = "--name",
+            required = true,
+            paramLabel = "NAME",
+            description = "The name to give the cluster in Hearth.")
     String name = "";
 
     @ArgGroup(multiplicity = "1")
@@ -36,7 +45,11 @@ final class AdoptCommand {
 
     /** The options that identify the server through which the cluster is inspected. */
     static final class ServerSource {
-        @Option(names = "--host", required = true, paramLabel = "HOST", description = "address of one of its servers")
+        @Option(
+                names = "--host",
+                required = true,
+                paramLabel = "HOST",
+                description = "The host name or IP address of one of its servers.")
         @Nullable
         String host;
 
@@ -45,16 +58,15 @@ final class AdoptCommand {
                 required = true,
                 paramLabel = "FILE",
                 description =
-                        "names its servers; the first that is ready is asked over SSH. A program that it names is never run.")
+                        "Find the servers through this kubeconfig, and inspect the first Ready one over SSH. Credential plugins in the kubeconfig are never run.")
         @Nullable
         Path kubeconfig;
 
-        String resolveHost(Workbench workbench) throws ProblemException, InterruptedException {
+        String resolveHost(ImportCluster importCluster) throws ProblemException, InterruptedException {
             return host != null
                     ? host
-                    : workbench
-                            .operations()
-                            .servers(Objects.requireNonNull(kubeconfig))
+                    : importCluster
+                            .findServers(Objects.requireNonNull(kubeconfig))
                             .getFirst()
                             .host();
         }
@@ -75,7 +87,8 @@ final class AdoptCommand {
      *
      * @return {@link ExitCodes#CHANGES} if the user must complete the generated plan
      */
-    int execute(Workbench workbench, Terminal terminal) throws ProblemException, InterruptedException {
+    int run(PlanLoader plans, Terminal terminal, ImportCluster importCluster)
+            throws ProblemException, InterruptedException {
         Path target = Objects.requireNonNull(file);
         if (Files.exists(target)) {
             throw Problem.blocking(ProblemCode.FILE_EXISTS, Map.of("path", target.toString()))
@@ -85,17 +98,15 @@ final class AdoptCommand {
                 .withName(name)
                 .withSsh(sshOptions.toDraft())
                 .withNodes(List.of(new ClusterDraft.Node(
-                        "server", serverSource.resolveHost(workbench), "", "", "", ClusterDraft.Ssh.empty())));
+                        "server", serverSource.resolveHost(importCluster), "", "", "", ClusterDraft.Ssh.empty())));
         NodeSpec server = ClusterDraftValidator.parseEntryNode(initialDraft);
-        if (secrets != null) {
-            CliSecrets.load(workbench.secrets(), List.of(server), SecretsFile.read(secrets));
-        }
-        SecretPrompter.create(workbench, terminal).promptForNodes(List.of(server));
-        if (!new HostKeyTrust(workbench.hosts(), terminal, hostKeyOptions, System.console()).trust(server)) {
+        plans.secrets().loadFromFile(secrets, List.of(server));
+        plans.prompter().promptForNodes(List.of(server));
+        if (!plans.hostKeys(hostKeyOptions).trust(server)) {
             return ExitCodes.FAILED;
         }
-        AdoptionResult adoption = workbench.operations().adopt(initialDraft);
-        workbench.planFiles().write(adoption.draft(), target);
+        AdoptionResult adoption = importCluster.discover(initialDraft);
+        plans.files().write(adoption.draft(), target);
         terminal.printMessage(
                 adoption.isCreatedByHearth() ? "cli.adopt.own" : "cli.adopt.written",
                 Map.of(
@@ -110,7 +121,7 @@ final class AdoptCommand {
         terminal.printMessage("cli.adopt.stays", Map.of());
         adoption.unmanaged().forEach(fact -> terminal.printLine("  " + fact));
         adoption.problems().forEach(terminal::printProblem);
-        ValidationResult validation = workbench.check(adoption.draft());
+        ValidationResult validation = ClusterDraftValidator.validate(adoption.draft());
         validation.problems().forEach(terminal::printProblem);
         return validation.spec() == null ? ExitCodes.CHANGES : ExitCodes.OK;
     }

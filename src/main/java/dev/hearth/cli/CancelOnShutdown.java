@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
+import dev.hearth.application.run.ActiveRun;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.Workbench;
 
 /** Cancels a run on Ctrl-C and waits for it to end. The next run probes how far it got. */
 final class CancelOnShutdown {
-    private final Workbench.ActiveRun running;
+    private final ActiveRun running;
     private final Thread hook;
 
-    CancelOnShutdown(Workbench.ActiveRun running) {
+    CancelOnShutdown(ActiveRun running) {
         this.running = running;
         this.hook = Thread.ofPlatform().name("stop").unstarted(this::cancelAndWait);
         Runtime.getRuntime().addShutdownHook(hook);

@@ -7,23 +7,12 @@ import picocli.CommandLine.Option;
 final class ChangeOptions {
     @Option(
             names = "--take-over",
-            description = "go on where another Hearth was that has not been heard of for a minute")
+            description =
+                    "Take over the cluster lock from another Hearth instance that has sent no heartbeat for a minute.")
     boolean takeOver;
 
     @Option(
             names = "--no-diagnosis",
-            description = "after a failure, do not ask the machines what is behind it, which takes up to half a minute")
+            description = "Skip the diagnosis of the nodes after a failure, which takes up to 30 seconds.")
     boolean noDiagnosis;
-
-    HearthCommand.PlanAction applyTo(HearthCommand.PlanAction action) {
-        return run -> {
-            if (takeOver) {
-                run.workbench().takeOver(run.spec());
-            }
-            if (noDiagnosis) {
-                run.disableDiagnosis();
-            }
-            return action.execute(run);
-        };
-    }
 }

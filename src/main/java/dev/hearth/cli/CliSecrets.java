@@ -9,21 +9,33 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.Keychain;
 import dev.hearth.port.SecretStore;
-import dev.hearth.ui.Workbench;
+import dev.hearth.port.SecretsFileReader;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the CLI's secrets from a file or the keychain; {@link SecretPrompter} prompts for the rest. Secrets never come
  * from arguments or the environment.
  */
-final class CliSecrets {
-    private CliSecrets() {}
+record CliSecrets(SecretStore store, SecretsFileReader files, Keychain keychain, Terminal terminal) {
+    /**
+     * Loads a secrets file.
+     *
+     * @param file the value of {@code --secrets}, or null
+     */
+    void loadFromFile(@Nullable Path file, List<NodeSpec> nodes) throws ProblemException {
+        if (file != null) {
+            load(store, nodes, files.read(file));
+        }
+    }
 
     /**
      * Puts secrets into the store.
@@ -46,13 +58,12 @@ final class CliSecrets {
      * Loads the secrets that were not provided from the workstation's keychain, if the user stores them there. A
      * keychain failure is reported but does not stop the command.
      */
-    static void loadFromKeychain(Workbench workbench, ClusterDraft plan, Terminal terminal)
-            throws InterruptedException {
+    void loadFromKeychain(ClusterDraft plan) throws InterruptedException {
         try {
             Map<SecretRef, Secret> stored = SecretRetentionPolicy.selectForReuse(
-                    workbench.keychain().read(plan.name().strip()).orElse(Map.of()), plan);
-            stored.keySet().removeAll(workbench.secrets().snapshot().keySet());
-            stored.forEach(workbench.secrets()::restore);
+                    keychain.read(plan.name().strip()).orElse(Map.of()), plan);
+            stored.keySet().removeAll(store.snapshot().keySet());
+            stored.forEach(store::restore);
         } catch (ProblemException e) {
             terminal.printProblem(e.problem());
         }
@@ -61,22 +72,20 @@ final class CliSecrets {
     /**
      * Stores the passwords of the nodes that a run has reached, if the keychain already has an entry for this cluster.
      */
-    static void updateKeychain(Workbench workbench, ClusterSpec spec, ClusterDraft plan, Terminal terminal)
-            throws InterruptedException {
-        Map<SecretRef, Secret> provided = new HashMap<>(workbench.secrets().snapshot());
+    void updateKeychain(ClusterSpec spec, ClusterDraft plan) throws InterruptedException {
+        Map<SecretRef, Secret> provided = new HashMap<>(store.snapshot());
         if (spec.platform() == null) {
             // No recovery kit has verified the passphrase, and a later kit would be encrypted with it.
             provided.remove(SecretRef.recoveryPassphrase());
         }
         try {
-            Optional<Map<SecretRef, Secret>> stored =
-                    workbench.keychain().read(plan.name().strip());
+            Optional<Map<SecretRef, Secret>> stored = keychain.read(plan.name().strip());
             if (stored.isPresent()) {
                 Map<SecretRef, Secret> all = SecretRetentionPolicy.selectForReuse(stored.get(), plan);
                 all.putAll(provided);
                 Map<SecretRef, Secret> updated = SecretRetentionPolicy.selectForStorage(all, plan);
                 if (!updated.equals(stored.get())) {
-                    workbench.keychain().store(plan.name().strip(), updated);
+                    keychain.store(plan.name().strip(), updated);
                 }
             }
         } catch (ProblemException e) {

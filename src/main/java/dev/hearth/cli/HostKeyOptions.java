@@ -13,14 +13,14 @@ import picocli.CommandLine.Option;
 final class HostKeyOptions {
     @Option(
             names = "--accept-new-host-keys",
-            description = "trust the key of a host that was never seen, as ssh's StrictHostKeyChecking=accept-new")
+            description = "Trust the SSH host keys of unknown hosts, like StrictHostKeyChecking=accept-new in OpenSSH.")
     boolean acceptNew;
 
     @Option(
             names = "--host-key",
-            paramLabel = "MACHINE=SHA256:...",
+            paramLabel = "HOST=SHA256:...",
             description =
-                    "trust this key of this node or host, and no other; also where another one was trusted, because the machine was replaced or installed anew")
+                    "Trust only this SSH host key for a node or host. Replaces a pinned key, for example after the machine was reinstalled.")
     Map<String, String> fingerprints = new TreeMap<>();
 
     static HostKeyOptions acceptingNew() {

@@ -1,16 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.adapter.storage.CausesJson;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.StepId;
-import dev.hearth.engine.state.JournalEntry;
-import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.port.FailureDiagnostics;
 import dev.hearth.port.Preflight.Finding;
-import dev.hearth.ui.Workbench;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,42 +19,33 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/**
- * Collects the failed steps of a run and prints their most likely causes when it ends, like the failure card in the
- * window.
- */
-final class LikelyCausePrinter implements Consumer<JournalEntry> {
+/** Prints the most likely causes of the failed steps of a run, like the failure card in the window. */
+final class LikelyCausePrinter {
     /** Diagnosing five nodes takes up to 15 s, and a command should not end much later than its run. */
     private static final Duration DIAGNOSIS_TIMEOUT = Duration.ofSeconds(30);
     /** A diagnosis that takes longer is announced, because a silent terminal appears to hang. */
     private static final Duration PROGRESS_MESSAGE_DELAY = Duration.ofMillis(500);
 
-    private final Workbench workbench;
-    private final Workbench.PreparedPlan prepared;
+    private final FailureDiagnostics diagnostics;
+    private final InstantSource clock;
+    private final PreparedPlan prepared;
     private final Terminal terminal;
-    private final Map<StepId, Problem> failed = new LinkedHashMap<>();
 
-    LikelyCausePrinter(Workbench workbench, Workbench.PreparedPlan prepared, Terminal terminal) {
-        this.workbench = workbench;
+    LikelyCausePrinter(FailureDiagnostics diagnostics, InstantSource clock, PreparedPlan prepared, Terminal terminal) {
+        this.diagnostics = diagnostics;
+        this.clock = clock;
         this.prepared = prepared;
         this.terminal = terminal;
-    }
-
-    @Override
-    public void accept(JournalEntry entry) {
-        if (entry.event() instanceof RunEvent.StepFailed failure) {
-            failed.put(failure.step(), failure.problem());
-        }
     }
 
     /**
      * Diagnoses the nodes, with a timeout, and prints the causes. Prints nothing for failures that already state their
      * cause.
      */
-    void diagnoseAndPrint(boolean json) throws InterruptedException {
+    void diagnoseAndPrint(Map<StepId, Problem> failed) throws InterruptedException {
+        boolean json = terminal.isJson();
         Map<StepId, FailureDiagnostics.Failure> failures = new LinkedHashMap<>();
         failed.forEach((step, problem) -> prepared.plan()
                 .ordinal(step)
@@ -65,7 +54,7 @@ final class LikelyCausePrinter implements Consumer<JournalEntry> {
             return;
         }
         FutureTask<FailureDiagnostics.Observations> diagnosis =
-                new FutureTask<>(() -> workbench.diagnosis().inspect(prepared.spec(), List.copyOf(failures.values())));
+                new FutureTask<>(() -> diagnostics.inspect(prepared.spec(), List.copyOf(failures.values())));
         Thread.ofVirtual().name("diagnosis").start(diagnosis);
         Optional<FailureDiagnostics.Observations> result = awaitDiagnosis(diagnosis, json);
         Map<List<Finding>, List<StepId>> causes = new LinkedHashMap<>();
@@ -75,7 +64,7 @@ final class LikelyCausePrinter implements Consumer<JournalEntry> {
         causes.remove(List.<Finding>of());
         causes.forEach((findings, steps) -> {
             if (json) {
-                terminal.printLine(new CausesJson().toLine(workbench.clock().instant(), steps, findings));
+                terminal.printLine(terminal.json().likelyCauses(clock.instant(), steps, findings));
             } else {
                 printCauses(steps, findings);
             }

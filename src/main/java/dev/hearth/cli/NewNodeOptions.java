@@ -3,8 +3,8 @@ package dev.hearth.cli;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
-import dev.hearth.ui.Workbench;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -14,19 +14,27 @@ import picocli.CommandLine.Option;
 
 /** Options that describe a new node. Omitted values have the same defaults as in a plan file. */
 final class NewNodeOptions {
-    @Option(names = "--name", required = true, paramLabel = "NAME", description = "its name in Kubernetes")
+    @Option(
+            names = "--name",
+            required = true,
+            paramLabel = "NAME",
+            description = "The Kubernetes name of the new node.")
     String name = "";
 
-    @Option(names = "--host", required = true, paramLabel = "HOST", description = "its name or address for SSH")
+    @Option(
+            names = "--host",
+            required = true,
+            paramLabel = "HOST",
+            description = "The host name or IP address to connect to over SSH.")
     String host = "";
 
     @Option(
             names = "--address",
             paramLabel = "ADDRESS",
-            description = "its address on the LAN, when the host is a name")
+            description = "The node's IP address on the LAN, if --host is a name.")
     String address = "";
 
-    @Option(names = "--role", paramLabel = "ROLE", description = "server or agent")
+    @Option(names = "--role", paramLabel = "ROLE", description = "server (control plane) or agent (worker).")
     String role = "";
 
     /** SSH settings that override those of the plan. */
@@ -49,18 +57,19 @@ final class NewNodeOptions {
      * Writes the node to the plan file. Call this only after all checks have passed, because a node that cannot join
      * would break later runs. The node is removed again if the run changes nothing.
      */
-    StoredPlanUpdate writeToPlanFile(Workbench workbench, Terminal terminal, Path file) throws ProblemException {
-        PlanFileStore.ReadResult plan = workbench.planFiles().read(file);
+    StoredPlanUpdate writeToPlanFile(PlanFileStore files, ClusterStore clusters, Terminal terminal, Path file)
+            throws ProblemException {
+        PlanFileStore.ReadResult plan = files.read(file);
         ClusterDraft before = plan.draft();
         ClusterDraft expanded = addTo(plan).draft();
         if (expanded.equals(before)) {
-            return new StoredPlanUpdate(workbench.clusters(), expanded);
+            return new StoredPlanUpdate(clusters, expanded);
         }
-        boolean editedInPlace = workbench.planFiles().writeNodes(file, expanded.nodes());
+        boolean editedInPlace = files.writeNodes(file, expanded.nodes());
         terminal.printMessage(
                 editedInPlace ? "cli.add.written" : "cli.add.rewritten", Map.of("node", name, "file", file.toString()));
-        return new StoredPlanUpdate(workbench.clusters(), expanded, Optional.of(before), () -> {
-            workbench.planFiles().writeNodes(file, before.nodes());
+        return new StoredPlanUpdate(clusters, expanded, Optional.of(before), () -> {
+            files.writeNodes(file, before.nodes());
             terminal.printMessage("cli.add.undone", Map.of("node", name, "file", file.toString()));
         });
     }

@@ -1,344 +1,170 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.adapter.storage.EventJson;
-import dev.hearth.adapter.storage.HealthJson;
-import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.application.run.ActiveRun;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.domain.cluster.LastHealthCheck;
-import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.domain.release.AvailableUpgrade;
-import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.i18n.AcmeRateLimitText;
-import dev.hearth.i18n.HealthText;
-import dev.hearth.port.ArtifactRepository;
-import dev.hearth.port.Preflight;
-import dev.hearth.ui.Workbench;
+import dev.hearth.port.FailureDiagnostics;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/** Runs plans for one cluster spec. Shared by the plan, apply, status and practice commands. */
+/** Runs prepared plans, prints their events, and maps the outcome to an exit code. */
 final class PlanRunner {
     private static final Set<ProblemCode> LOCK_PROBLEM_CODES =
             EnumSet.of(ProblemCode.CLUSTER_BUSY, ProblemCode.CLUSTER_LOCK_STALE);
-    private final Workbench workbench;
-    private final Terminal terminal;
-    private final ClusterSpec spec;
-    private final boolean json;
-    private final PlanSource planSource;
-    private boolean diagnosisEnabled = true;
-    /** Whether another Hearth instance holds the lock, in which case this run has changed nothing. */
-    private volatile boolean clusterLocked;
 
+    /** Problems that mean that the cluster's state ruled out a maintenance operation before any change. */
+    private static final Set<ProblemCode> REFUSAL_CODES = EnumSet.of(
+            ProblemCode.K3S_OTHER_MINOR,
+            ProblemCode.K3S_DOWNGRADE,
+            ProblemCode.SNAPSHOT_NOT_FOUND,
+            ProblemCode.SNAPSHOT_SERVERS_AWAY,
+            ProblemCode.LAST_SERVER,
+            ProblemCode.REMOVAL_LOSES_QUORUM,
+            ProblemCode.REMOVAL_WORSENS_QUORUM,
+            ProblemCode.REMOVAL_DELETES_VOLUMES,
+            ProblemCode.REMOVAL_LOSES_VOLUMES,
+            ProblemCode.NODES_OUTSIDE_PLAN,
+            ProblemCode.ADOPTED_UNSAID,
+            ProblemCode.CLUSTER_NOT_BEGUN);
+
+    private boolean diagnosisEnabled = true;
     private Optional<StoredPlanUpdate> planUpdate = Optional.empty();
 
-    /** Supplies the plan to run. */
-    @FunctionalInterface
-    interface PlanSource {
-        Workbench.PreparedPlan prepare() throws ProblemException, InterruptedException;
-    }
+    private final RunPlan runPlan;
+    private final FailureDiagnostics diagnostics;
+    private final InstantSource clock;
+    private final Terminal terminal;
 
-    private PlanRunner(Workbench workbench, Terminal terminal, ClusterSpec spec, boolean json, PlanSource planSource) {
-        this.workbench = workbench;
+    PlanRunner(RunPlan runPlan, FailureDiagnostics diagnostics, InstantSource clock, Terminal terminal) {
+        this.runPlan = runPlan;
+        this.diagnostics = diagnostics;
+        this.clock = clock;
         this.terminal = terminal;
-        this.spec = spec;
-        this.json = json;
-        this.planSource = planSource;
     }
 
-    /** Creates a runner for the plan that builds the cluster. */
-    PlanRunner(Workbench workbench, Terminal terminal, ClusterSpec spec, boolean json) {
-        this(workbench, terminal, spec, json, () -> workbench.prepare(spec));
+    /**
+     * The result of a run.
+     *
+     * @param changes the changes that a dry run announced; empty for a real run
+     * @param failures the problems of the steps that failed
+     */
+    record Result(RunEvent.Outcome outcome, List<PlannedChange> changes, Map<StepId, Problem> failures) {
+        int exitCode() {
+            return switch (outcome) {
+                case READY -> changes.isEmpty() ? ExitCodes.OK : ExitCodes.CHANGES;
+                // If another Hearth instance holds the lock, this run has changed nothing.
+                case FAILED -> failedWith(LOCK_PROBLEM_CODES) ? ExitCodes.FINDINGS : ExitCodes.FAILED;
+                case CANCELLED -> ExitCodes.CANCELLED;
+            };
+        }
+
+        boolean failedWith(Set<ProblemCode> codes) {
+            return failures.values().stream().map(Problem::code).anyMatch(codes::contains);
+        }
     }
 
-    /** Returns a runner for a different plan on the same cluster. */
-    PlanRunner withPlan(PlanSource other) {
-        PlanRunner run = new PlanRunner(workbench, terminal, spec, json, other);
-        run.diagnosisEnabled = diagnosisEnabled;
-        run.planUpdate = planUpdate;
-        return run;
+    /** Applies {@code --take-over} and {@code --no-diagnosis}. */
+    void configure(ChangeOptions options, ClusterSpec spec) throws ProblemException, InterruptedException {
+        if (options.takeOver) {
+            runPlan.takeOver(spec);
+        }
+        diagnosisEnabled = !options.noDiagnosis;
     }
 
-    /** Sets the plan that is stored as the cluster's plan when the run starts. */
-    PlanRunner withPlanUpdate(StoredPlanUpdate update) {
+    /** Sets the plan that is stored as the cluster's plan when a real run starts. */
+    void setPlanUpdate(StoredPlanUpdate update) {
         planUpdate = Optional.of(update);
-        return this;
     }
 
-    /** Ends the command with its last step instead of diagnosing the nodes after a failure. */
-    void disableDiagnosis() {
-        diagnosisEnabled = false;
+    /** Returns the time on the homelab's clock. */
+    Instant now() {
+        return clock.instant();
     }
 
-    Workbench workbench() {
-        return workbench;
-    }
-
-    ClusterSpec spec() {
-        return spec;
-    }
-
-    /** Returns whether standard output is machine-readable. */
-    boolean isJson() {
-        return json;
-    }
-
-    /** Performs a dry run and prints what a real run would request from the ACME server. */
-    int showPlan(int exitCodeIfChanges) throws ProblemException, InterruptedException {
-        AtomicInteger changes = new AtomicInteger();
-        AtomicReference<Optional<String>> certificate = new AtomicReference<>(Optional.empty());
-        RunEvent.Outcome outcome = run(RunEvent.Mode.DRY_RUN, entry -> {
-            changes.addAndGet(plannedChanges(entry.event()).size());
-            if (entry.event() instanceof RunEvent.StepSatisfied satisfied
-                    && satisfied.step().value().equals(AcmeRateLimitText.CERTIFICATE_STEP)) {
-                certificate.set(Optional.of(satisfied.evidence()));
-            }
-        });
-        if (!json && spec.platform() != null) {
-            terminal.printMessage(
-                    "cli.budget",
-                    Map.of("budget", AcmeRateLimitText.of(spec.platform(), certificate.get(), terminal.texts())));
+    /** Records a plan as applied without running it, because a dry run found nothing to do. */
+    void recordUpToDate(PreparedPlan prepared) throws ProblemException {
+        if (planUpdate.isPresent()) {
+            planUpdate.get().begin();
         }
-        return outcome == RunEvent.Outcome.READY && changes.get() > 0 ? exitCodeIfChanges : toExitCode(outcome);
+        runPlan.recordSuccess(prepared, now());
     }
 
-    /** Prints the health that the cluster reports, without probing any step. */
-    int printHealth() throws ProblemException, InterruptedException {
-        ClusterHealth health = workbench.operations().requireHealth(spec);
-        storeHealth(health, true);
-        if (json) {
-            terminal.printLine(new HealthJson().toLine(workbench.clock().instant(), health, true));
-        } else {
-            HealthText.describe(health, spec, terminal.texts()).forEach(terminal::printLine);
-            terminal.printLine(HealthText.levelIgnoringDrift(health, terminal.texts()));
-            printAvailableUpgrades();
-        }
-        return StatusReport.toExitCode(health.level(true));
+    Result dryRun(PreparedPlan prepared, Consumer<JournalEntry> observer)
+            throws ProblemException, InterruptedException {
+        return run(prepared, RunEvent.Mode.DRY_RUN, observer, new RunPrinter(terminal));
     }
 
-    /**
-     * Prints the health first and then probes every step, which takes longer. An offline node is reported but is not a
-     * failure.
-     */
-    int printHealthAndDrift() throws ProblemException, InterruptedException {
-        ClusterHealth health = workbench.operations().health(spec);
-        if (!json) {
-            HealthText.describe(health, spec, terminal.texts()).forEach(terminal::printLine);
-            terminal.printLine(terminal.texts().get("cli.comparing"));
-        }
-        Workbench.PreparedPlan prepared = planSource.prepare();
-        StatusReport report = new StatusReport(prepared.plan());
-        if (run(prepared, RunEvent.Mode.DRY_RUN, report, new DriftPrinter(terminal)) == RunEvent.Outcome.CANCELLED) {
-            return ExitCodes.CANCELLED;
-        }
-        storeHealth(health, report.isInSync());
-        if (json) {
-            terminal.printLine(new HealthJson().toLine(workbench.clock().instant(), health, report.isInSync()));
-        } else {
-            report.print(health, terminal);
-            printAvailableUpgrades();
-        }
-        return StatusReport.toExitCode(health.level(report.isInSync()));
-    }
-
-    /**
-     * Prints the available upgrades, which do not affect the health. Prints nothing if the cluster cannot be upgraded.
-     */
-    private void printAvailableUpgrades() throws InterruptedException {
-        if (OperationPreconditions.checkClusterWideChange(spec).isPresent()) {
-            return;
-        }
-        try {
-            ArtifactRepository artifacts = workbench.artifacts(spec.name());
-            Releases current = artifacts.loadReleases(spec.sources());
-            SortedMap<String, String> newer = new AvailableUpgrade(
-                            current, artifacts.newestReleases(spec.sources(), current), spec.platform() != null)
-                    .upgradesFrom(workbench.operations().runningK3sVersions(spec));
-            if (!newer.isEmpty()) {
-                terminal.printMessage("cli.newer", Map.of("versions", HealthText.versions(newer, terminal.texts())));
-            }
-        } catch (ProblemException e) {
-            // If the mirror is unreachable, there are no upgrades to report.
-        }
-    }
-
-    /** Stores the result for the cluster list in the window. */
-    private void storeHealth(ClusterHealth health, boolean inSync) {
-        workbench
-                .clusters()
-                .recordHealthCheck(
-                        spec.name(), LastHealthCheck.of(workbench.clock().instant(), health, inSync));
-    }
-
-    /**
-     * Like {@link #showPlan}, for a plan that does not build the cluster. Passes events to the listener as
-     * {@link #execute(Consumer)} does.
-     */
-    int dryRun(int exitCodeIfChanges, Consumer<RunEvent> listener) throws ProblemException, InterruptedException {
-        AtomicInteger changes = new AtomicInteger();
-        RunEvent.Outcome outcome = run(RunEvent.Mode.DRY_RUN, entry -> {
-            changes.addAndGet(plannedChanges(entry.event()).size());
-            listener.accept(entry.event());
-        });
-        return outcome == RunEvent.Outcome.READY && changes.get() > 0 ? exitCodeIfChanges : toExitCode(outcome);
+    /** Like {@link #dryRun}, but prints only the steps that are not in sync. */
+    Result findDrift(PreparedPlan prepared, Consumer<JournalEntry> observer)
+            throws ProblemException, InterruptedException {
+        return run(prepared, RunEvent.Mode.DRY_RUN, observer, new DriftPrinter(terminal));
     }
 
     /** Runs the plan without preflight checks. The plan's own steps refuse unsafe changes. */
-    int execute() throws ProblemException, InterruptedException {
-        return toExitCode(run(RunEvent.Mode.APPLY, entry -> {}));
-    }
-
-    /** Like {@link #execute()}, and passes events to the listener. */
-    int execute(Consumer<RunEvent> listener) throws ProblemException, InterruptedException {
-        return toExitCode(run(RunEvent.Mode.APPLY, entry -> listener.accept(entry.event())));
-    }
-
-    /**
-     * Runs the preflight checks and then the plan. A cluster that was built on this workstation gets a dry run first,
-     * and the checks are skipped if nothing would change.
-     */
-    int apply() throws ProblemException, InterruptedException {
-        if (wasBuilt()) {
-            connectAhead();
-            DryRunSummary summary = new DryRunSummary();
-            Workbench.PreparedPlan prepared = planSource.prepare();
-            RunEvent.Outcome outcome = run(prepared, RunEvent.Mode.DRY_RUN, summary, new DriftPrinter(terminal));
-            if (outcome == RunEvent.Outcome.CANCELLED) {
-                return ExitCodes.CANCELLED;
-            } else if (summary.hasKitOfOtherCluster()) {
-                return ExitCodes.FINDINGS;
-            } else if (summary.isUpToDate()) {
-                if (planUpdate.isPresent()) {
-                    planUpdate.get().begin();
-                }
-                workbench.clusters().markBuilt(spec.name(), workbench.clock().instant());
-                workbench.pinReleases(prepared);
-                if (!json) {
-                    terminal.printMessage(
-                            "cli.outcome.ready",
-                            Map.of("changes", "0", "seconds", RunPrinter.formatSeconds(summary.duration())));
-                }
-                return ExitCodes.OK;
-            }
-        }
-        return passesPreflight(workbench.preflight().inspect(spec)) ? execute() : ExitCodes.FINDINGS;
-    }
-
-    /**
-     * Connects to the nodes while the plan is being prepared. If a connection fails, the step that needs it retries and
-     * reports the failure.
-     */
-    private void connectAhead() {
-        for (NodeSpec node : spec.nodes()) {
-            Thread.ofVirtual().name("ahead").start(() -> {
-                try {
-                    workbench.hosts().connect(node.access());
-                } catch (ProblemException | InterruptedException e) {
-                    // The step that needs the connection reports the failure.
-                }
-            });
-        }
-    }
-
-    private boolean wasBuilt() throws ProblemException {
-        return workbench.clusters().list().stream()
-                .anyMatch(saved ->
-                        saved.name().equals(spec.name()) && saved.builtAt().isPresent());
-    }
-
-    /** Runs the preflight checks for a new node and verifies that it can join the cluster. */
-    boolean passesJoinChecks(NodeSpec newNode) throws ProblemException, InterruptedException {
-        Preflight.Report nodeReport = workbench.preflight().inspect(spec);
-        List<Preflight.Finding> findings = new ArrayList<>(nodeReport.findingsAbout(newNode.name()));
-        findings.addAll(workbench.operations().checkJoin(spec, newNode));
-        return passesPreflight(new Preflight.Report(nodeReport.finishedAt(), findings));
-    }
-
-    /** Like {@link #apply}, and finally prints what had drifted and whether it was repaired. */
-    int repair() throws ProblemException, InterruptedException {
-        if (!passesPreflight(workbench.preflight().inspect(spec))) {
-            return ExitCodes.FINDINGS;
-        }
-        RepairReport report = new RepairReport();
-        int exitCode = toExitCode(run(RunEvent.Mode.APPLY, report));
-        if (!json) {
-            report.print(terminal, exitCode == ExitCodes.OK);
-        }
-        return report.isClusterMissing() ? ExitCodes.FINDINGS : exitCode;
-    }
-
-    /**
-     * Prints the unresolved findings and returns whether there are none. Should-fix findings also stop the run until
-     * the plan file accepts them, so that they cannot be overlooked.
-     */
-    private boolean passesPreflight(Preflight.Report report) {
-        List<Preflight.Finding> unresolved = report.unresolved(spec.decisions());
-        for (Preflight.Finding finding : unresolved) {
-            if (finding.problem() != null) {
-                terminal.printProblem(finding.problem());
-            }
-            if (finding.status() == Preflight.Status.SHOULD_FIX) {
-                finding.acceptanceIds().forEach(id -> terminal.printMessage("cli.accept", Map.of("id", id)));
-            }
-        }
-        terminal.printRemediations(unresolved.stream()
-                .flatMap(finding -> finding.offers().stream())
-                .distinct()
-                .toList());
-        if (!json || !unresolved.isEmpty()) {
-            terminal.printMessage(
-                    unresolved.isEmpty() ? "cli.checks.ok" : "cli.checks.open",
-                    Map.of(
-                            "count",
-                            String.valueOf(unresolved.size()),
-                            "checks",
-                            String.valueOf(report.findings().size())));
-        }
-        return unresolved.isEmpty();
-    }
-
-    private RunEvent.Outcome run(RunEvent.Mode mode, Consumer<JournalEntry> observer)
+    Result execute(PreparedPlan prepared, Consumer<JournalEntry> observer)
             throws ProblemException, InterruptedException {
-        return run(planSource.prepare(), mode, observer, new RunPrinter(terminal));
+        return run(prepared, RunEvent.Mode.APPLY, observer, new RunPrinter(terminal));
     }
 
-    private RunEvent.Outcome run(
-            Workbench.PreparedPlan prepared,
+    int execute(PreparedPlan prepared) throws ProblemException, InterruptedException {
+        return execute(prepared, entry -> {}).exitCode();
+    }
+
+    /** Runs a maintenance operation or its dry run. A refusal by one of its steps has an exit code of its own. */
+    int runMaintenance(PreparedPlan prepared, boolean dryRun, Consumer<JournalEntry> observer)
+            throws ProblemException, InterruptedException {
+        Result result = dryRun ? dryRun(prepared, observer) : execute(prepared, observer);
+        return result.failedWith(REFUSAL_CODES) ? ExitCodes.FINDINGS : result.exitCode();
+    }
+
+    int runMaintenance(PreparedPlan prepared, boolean dryRun) throws ProblemException, InterruptedException {
+        return runMaintenance(prepared, dryRun, entry -> {});
+    }
+
+    private Result run(
+            PreparedPlan prepared,
             RunEvent.Mode mode,
             Consumer<JournalEntry> observer,
             Consumer<JournalEntry> textPrinter)
             throws ProblemException, InterruptedException {
-        EventJson jsonFormatter = new EventJson();
-        Consumer<JournalEntry> printer = json ? entry -> terminal.printLine(jsonFormatter.toLine(entry)) : textPrinter;
+        Consumer<JournalEntry> printer =
+                terminal.isJson() ? entry -> terminal.printLine(terminal.json().event(entry)) : textPrinter;
         Optional<StoredPlanUpdate> activeUpdate = planUpdate.filter(update -> mode == RunEvent.Mode.APPLY);
-        LikelyCausePrinter causes = new LikelyCausePrinter(workbench, prepared, terminal);
-        Workbench.ActiveRun running;
+        List<PlannedChange> changes = Collections.synchronizedList(new ArrayList<>());
+        Map<StepId, Problem> failures = Collections.synchronizedMap(new LinkedHashMap<>());
+        Consumer<JournalEntry> collector = entry -> {
+            switch (entry.event()) {
+                case RunEvent.StepWouldAct planned -> changes.addAll(planned.changes());
+                case RunEvent.StepUnknown unknown -> changes.addAll(unknown.changes());
+                case RunEvent.StepFailed failed -> failures.put(failed.step(), failed.problem());
+                default -> {}
+            }
+            activeUpdate.ifPresent(update -> update.accept(entry));
+        };
+        ActiveRun running;
         try {
             if (activeUpdate.isPresent()) {
                 activeUpdate.get().begin();
             }
-            running = workbench.start(
-                    prepared,
-                    mode,
-                    observer.andThen(printer)
-                            .andThen(causes)
-                            .andThen(this::detectLockConflict)
-                            .andThen(entry -> activeUpdate.ifPresent(update -> update.accept(entry))),
-                    line -> {});
+            running = runPlan.start(prepared, mode, observer.andThen(printer).andThen(collector), line -> {});
         } catch (ProblemException e) {
             if (activeUpdate.isPresent()) {
                 activeUpdate.get().finish(RunEvent.Outcome.FAILED);
@@ -352,32 +178,8 @@ final class PlanRunner {
             activeUpdate.get().finish(outcome);
         }
         if (outcome == RunEvent.Outcome.FAILED && mode == RunEvent.Mode.APPLY && diagnosisEnabled) {
-            causes.diagnoseAndPrint(json);
+            new LikelyCausePrinter(diagnostics, clock, prepared, terminal).diagnoseAndPrint(failures);
         }
-        return outcome;
-    }
-
-    /** Returns the changes that a dry run event announces. */
-    static List<PlannedChange> plannedChanges(RunEvent event) {
-        return switch (event) {
-            case RunEvent.StepWouldAct planned -> planned.changes();
-            case RunEvent.StepUnknown unknown -> unknown.changes();
-            default -> List.of();
-        };
-    }
-
-    private void detectLockConflict(JournalEntry entry) {
-        if (entry.event() instanceof RunEvent.StepFailed failed
-                && LOCK_PROBLEM_CODES.contains(failed.problem().code())) {
-            clusterLocked = true;
-        }
-    }
-
-    private int toExitCode(RunEvent.Outcome outcome) {
-        return switch (outcome) {
-            case READY -> ExitCodes.OK;
-            case FAILED -> clusterLocked ? ExitCodes.FINDINGS : ExitCodes.FAILED;
-            case CANCELLED -> ExitCodes.CANCELLED;
-        };
+        return new Result(outcome, changes, failures);
     }
 }

@@ -13,7 +13,6 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
-import dev.hearth.ui.Workbench;
 import java.io.Console;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +37,8 @@ final class SecretPrompter {
         this.prompt = prompt;
     }
 
-    static SecretPrompter create(Workbench workbench, Terminal terminal) {
-        return new SecretPrompter(
-                workbench.secrets(), workbench.hosts(), terminal.texts(), name -> readPassword(System.console(), name));
+    static SecretPrompter create(SecretStore store, RemoteHosts hosts, Terminal terminal) {
+        return new SecretPrompter(store, hosts, terminal.texts(), name -> readPassword(System.console(), name));
     }
 
     private static char @Nullable [] readPassword(@Nullable Console console, String name) {

@@ -8,19 +8,25 @@ import picocli.CommandLine.Option;
 
 /** SSH login options. Omitted values have the same defaults as in a plan file. */
 final class SshOptions {
-    @Option(names = "--user", paramLabel = "USER", description = "the user to log in as")
+    @Option(names = "--user", paramLabel = "USER", description = "The SSH user.")
     String user = "";
 
-    @Option(names = "--port", paramLabel = "PORT", description = "of SSH; 22 when it is left out")
+    @Option(names = "--port", paramLabel = "PORT", description = "The SSH port. Default: 22.")
     String port = "";
 
-    @Option(names = "--login", paramLabel = "WAY", description = "key, agent or password; key when it is left out")
+    @Option(
+            names = "--login",
+            paramLabel = "METHOD",
+            description = "The SSH authentication method: key, agent or password. Default: key.")
     String login = "";
 
-    @Option(names = "--key", paramLabel = "FILE", description = "the private key")
+    @Option(names = "--key", paramLabel = "FILE", description = "The SSH private key file.")
     String key = "";
 
-    @Option(names = "--sudo", paramLabel = "WAY", description = "password or none; password when it is left out")
+    @Option(
+            names = "--sudo",
+            paramLabel = "METHOD",
+            description = "The sudo authentication: password, or none for passwordless sudo. Default: password.")
     String sudo = "";
 
     ClusterDraft.Ssh toDraft() {

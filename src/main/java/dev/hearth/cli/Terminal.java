@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.adapter.storage.EventJson;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.TerminalSanitizer;
 import dev.hearth.i18n.ProblemText;
@@ -24,13 +23,15 @@ public final class Terminal {
     private final PrintWriter messages;
     private final Texts texts;
     private final boolean json;
+    private final JsonFormat jsonFormat;
 
     /**
      * Creates a terminal.
      *
      * @param json whether standard output is reserved for JSON, in which case messages go to standard error
      */
-    Terminal(PrintWriter out, PrintWriter err, Texts texts, boolean json) {
+    Terminal(PrintWriter out, PrintWriter err, Texts texts, boolean json, JsonFormat jsonFormat) {
+        this.jsonFormat = jsonFormat;
         this.out = out;
         this.err = err;
         this.messages = json ? err : out;
@@ -43,12 +44,22 @@ public final class Terminal {
      *
      * @param args the program arguments
      */
-    public static Terminal forCurrentProcess(String... args) {
+    public static Terminal forCurrentProcess(JsonFormat jsonFormat, String... args) {
         return new Terminal(
                 new PrintWriter(System.out, true, Charset.defaultCharset()),
                 new PrintWriter(System.err, true, Charset.defaultCharset()),
                 Texts.forLocale(Locale.getDefault()),
-                List.of(args).contains(JSON_OPTION));
+                List.of(args).contains(JSON_OPTION),
+                jsonFormat);
+    }
+
+    /** Returns whether standard output is reserved for JSON. */
+    boolean isJson() {
+        return json;
+    }
+
+    JsonFormat json() {
+        return jsonFormat;
     }
 
     Texts texts() {
@@ -79,7 +90,7 @@ public final class Terminal {
      */
     public void printProblem(Problem problem) {
         if (json) {
-            printLine(new EventJson().toLine(Instant.now(), problem));
+            printLine(jsonFormat.problem(Instant.now(), problem));
         }
         ProblemText text = ProblemText.of(
                 problem.args().containsKey("code") ? problem : problem.withArg("code", "command-line"), texts);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The command-line interface. It uses the same workbench and engine as the window, and prints events as text or JSON
- * lines. It is tested by running commands on the simulated homelab.
+ * The command-line interface. It uses the same use cases as the window, and prints events as text or JSON lines. It is
+ * tested by running commands on the simulated homelab.
  */
 @NullMarked
 package dev.hearth.cli;

@@ -326,4 +326,9 @@ public final class SimulatedHomelab {
     public SecretStore secrets() {
         return secrets;
     }
+
+    /** Ends all node watches. */
+    public void closeWatches() {
+        world.closeWatches();
+    }
 }

@@ -59,7 +59,7 @@ final class SimulatedNodeWatch implements NodeWatch {
             last = snapshot;
             listener.accept(snapshot);
         }
-        return !closed;
+        return !closed && !world.areWatchesClosed();
     }
 
     @Override

@@ -3,28 +3,26 @@ package dev.hearth.bootstrap;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.application.Adapters;
+import dev.hearth.application.run.NodeAccess;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.cli.HearthCommand;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.engine.execution.Engine;
-import dev.hearth.engine.execution.InMemoryJournal;
 import dev.hearth.engine.execution.WriteLock;
 import dev.hearth.engine.state.JournalEntry;
-import dev.hearth.engine.state.RunEvent;
-import dev.hearth.engine.state.RunLimits;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.RemoteHosts;
 import dev.hearth.simulator.clock.FastForwardClock;
-import dev.hearth.ui.Workbench;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -46,7 +44,7 @@ abstract class AbstractCommandTest {
 
     final StringWriter out = new StringWriter();
     final StringWriter err = new StringWriter();
-    final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     String plan = "";
     /** Called after the preflight checks, when a run starts. */
     StartHook beforeRun = () -> {};
@@ -74,18 +72,17 @@ abstract class AbstractCommandTest {
     }
 
     @AfterEach
-    void closeWorkbench() {
-        workbench.close();
+    void closeAdapters() {
+        adapters.close();
     }
 
     void build(int nodes, String scope) throws Exception {
-        build(workbench.initialDraft().nodes().subList(0, nodes), scope);
+        build(adapters.initialDraft().nodes().subList(0, nodes), scope);
     }
 
     void build(List<ClusterDraft.Node> nodes, String scope) throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        workbench
-                .planFiles()
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles()
                 .write(draft.withNodes(nodes).withPlatform(draft.platform().withScope(scope)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
     }
@@ -96,8 +93,8 @@ abstract class AbstractCommandTest {
      * @param number the node's position, starting at 1
      */
     NodeSpec node(int number) throws Exception {
-        return workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        return ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec()
                 .nodes()
                 .get(number - 1);
@@ -106,33 +103,30 @@ abstract class AbstractCommandTest {
     /** Returns the node's actual fingerprint as a value for {@code --host-key}. */
     String hostKeyOption(int number) throws Exception {
         return node(number).name() + "="
-                + workbench.hosts().fetchHostKey(node(number).access()).fingerprint();
+                + adapters.hosts().fetchHostKey(node(number).access()).fingerprint();
     }
 
     void awaitSsh(String address) throws Exception {
-        while (workbench
-                        .network()
+        while (adapters.network()
                         .probeTcp(Ipv4.of(address), 22, Duration.ofSeconds(1))
                         .state()
                 != LocalNetwork.TcpProbeResult.State.OPEN) {
-            workbench.homelab().clock().sleep(Duration.ofSeconds(1));
+            adapters.homelab().clock().sleep(Duration.ofSeconds(1));
         }
     }
 
     KubernetesApi api() throws Exception {
-        return workbench
-                .homelab()
+        return adapters.homelab()
                 .apis()
-                .open("192.168.5.200", workbench.kubeconfigs().load(workbench.kubeconfig("practice")));
+                .open("192.168.5.200", adapters.kubeconfigs().load(adapters.kubeconfig("practice")));
     }
 
     /** Returns the node names through the VIP, waiting for it to fail over if necessary. */
     List<String> nodeNames() throws Exception {
-        while (workbench
-                .network()
+        while (adapters.network()
                 .pingApi(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1))
                 .isEmpty()) {
-            workbench.homelab().clock().sleep(Duration.ofSeconds(1));
+            adapters.homelab().clock().sleep(Duration.ofSeconds(1));
         }
         return api().nodes().stream().map(KubernetesNode::name).sorted().toList();
     }
@@ -148,14 +142,14 @@ abstract class AbstractCommandTest {
     }
 
     String leftovers(String host) throws Exception {
-        var access = workbench.check(workbench.initialDraft()).spec().nodes().stream()
+        var access = ClusterDraftValidator.validate(adapters.initialDraft()).spec().nodes().stream()
                 .filter(node -> node.access().host().equals(host))
                 .findFirst()
                 .orElseThrow()
                 .access();
         return String.join(
                 ", ",
-                new dev.hearth.node.NodeClient(host, workbench.hosts().connect(access))
+                new dev.hearth.node.NodeClient(host, adapters.hosts().connect(access))
                         .listLeftovers(Ipv4.of("192.168.5.200")));
     }
 
@@ -179,30 +173,32 @@ abstract class AbstractCommandTest {
     }
 
     private HearthCommand createCommand() {
-        // A command closes its workbench, but here the homelab must outlive several commands.
-        Workbench shared = (Workbench) Proxy.newProxyInstance(
-                Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("start")) {
+        Adapters shared = new ForwardingAdapters(adapters) {
+            @Override
+            public NodeAccess nodeAccess() {
+                return new NodeAccess() {
+                    @Override
+                    public RemoteHosts hosts() {
+                        return adapters.hosts();
+                    }
+
+                    @Override
+                    public Consumer<JournalEntry> beginDryRun() throws ProblemException {
                         beforeRun.run();
-                        if (writeLock.isPresent() && arguments[1] == RunEvent.Mode.APPLY) {
-                            @SuppressWarnings("unchecked")
-                            Consumer<JournalEntry> listener = (Consumer<JournalEntry>) arguments[2];
-                            return new TransientRun(
-                                    new Engine(workbench.homelab().clock(), RunLimits.defaults(), writeLock.get())
-                                            .start(
-                                                    ((Workbench.PreparedPlan) arguments[0]).plan(),
-                                                    RunEvent.Mode.APPLY,
-                                                    new InMemoryJournal(),
-                                                    listener,
-                                                    line -> {}));
-                        }
+                        return entry -> {};
                     }
-                    try {
-                        return method.getName().equals("close") ? null : method.invoke(workbench, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
+
+                    @Override
+                    public Lease beginRun(ClusterSpec spec) throws ProblemException {
+                        beforeRun.run();
+                        return new Lease(writeLock.orElse(WriteLock.noOp()), entry -> {}, () -> {});
                     }
-                });
-        return new HearthCommand(() -> shared, () -> shared, practice -> 0);
+
+                    @Override
+                    public void takeOver(ClusterSpec spec) {}
+                };
+            }
+        };
+        return new HearthCommand(() -> shared, () -> shared, new JacksonJsonFormat(), practice -> 0);
     }
 }

@@ -12,14 +12,18 @@ class AccessInstructionsIT extends AbstractCommandTest {
     @Test
     void printsAccessInstructionsAfterBuild() throws Exception {
         build(1, "platform");
-        String password = workbench.adminPassword("practice").orElseThrow().revealText();
+        String password = adapters.useCases()
+                .accessCluster()
+                .adminPassword("practice")
+                .orElseThrow()
+                .revealText();
         assertTrue(
                 out.toString()
-                        .contains("Kubeconfig for kubectl: " + workbench.kubeconfig("practice")
+                        .contains("Kubeconfig for kubectl: " + adapters.kubeconfig("practice")
                                 + "\nArgo CD: https://argocd.home.arpa/\nThe initial admin password is in "),
                 this::output);
         assertFalse(output().contains(password), this::output);
-        workbench.deleteAdminPassword("practice");
+        adapters.useCases().accessCluster().deleteAdminPassword("practice");
         assertEquals(ExitCodes.OK, run("apply", plan));
         assertTrue(
                 out.toString().contains("Argo CD: https://argocd.home.arpa/\nTo reach these URLs from any device"),
@@ -43,7 +47,7 @@ class AccessInstructionsIT extends AbstractCommandTest {
     void printsOnlyKubeconfigForControlPlaneScope() throws Exception {
         build(1, "control-plane");
         assertTrue(
-                out.toString().endsWith("Kubeconfig for kubectl: " + workbench.kubeconfig("practice") + "\n"),
+                out.toString().endsWith("Kubeconfig for kubectl: " + adapters.kubeconfig("practice") + "\n"),
                 this::output);
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.ObjectRef;
@@ -29,15 +30,14 @@ class AdoptCommandIT extends AbstractCommandTest {
     @Test
     void recognizesClusterBuiltByHearthWhenNameMatches() throws Exception {
         build(3, "platform");
-        ClusterDraft built = workbench.planFiles().read(Path.of(plan)).draft();
-        workbench
-                .planFiles()
+        ClusterDraft built = adapters.planFiles().read(Path.of(plan)).draft();
+        adapters.planFiles()
                 .write(
                         built.withAdvanced(built.advanced()
                                 .withRegistries(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000"))))),
                         Path.of(plan));
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
-        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        adapters.kubeconfigs().delete(adapters.kubeconfig("practice"));
         Path importedPlan = folder.resolve("again.yaml");
         assertEquals(
                 ExitCodes.OK,
@@ -114,7 +114,7 @@ class AdoptCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("remove-node", importedPlan, "node3", "--confirm", "node3"), this::output);
         assertEquals(ExitCodes.OK, run("status", importedPlan, "--steps"), this::output);
 
-        workbench.homelab().setPower("node1", false);
+        adapters.homelab().setPower("node1", false);
         assertEquals(ExitCodes.CHANGES, run("status", importedPlan), this::output);
         assertTrue(out.toString().contains("API server unreachable at 192.168.5.11, the IP of node1"), this::output);
     }
@@ -127,16 +127,19 @@ class AdoptCommandIT extends AbstractCommandTest {
     void doesNotReconfigureRemainingServersOfImportedCluster() throws Exception {
         build(2, "control-plane");
         assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
-        ClusterSpec spec = Objects.requireNonNull(workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        ClusterSpec spec = Objects.requireNonNull(ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec());
-        String snapshot =
-                workbench.operations().snapshots(spec).all().getFirst().name();
+        String snapshot = adapters.useCases()
+                .manageSnapshots()
+                .list(spec)
+                .all()
+                .getFirst()
+                .name();
         String joinedConfig =
                 "# hearth-cluster: practice\ncluster-cidr: \"10.9.0.0/16\"\ntls-san: [\"192.168.5.200\"]\n";
         for (NodeSpec node : spec.nodes()) {
-            workbench
-                    .hosts()
+            adapters.hosts()
                     .connect(node.access())
                     .run(NodeCommands.writeFile(K3sPaths.CONFIG, "0600", Secret.of(joinedConfig)));
         }
@@ -149,8 +152,7 @@ class AdoptCommandIT extends AbstractCommandTest {
             for (NodeSpec node : spec.nodes()) {
                 assertEquals(
                         joinedConfig,
-                        workbench
-                                .hosts()
+                        adapters.hosts()
                                 .connect(node.access())
                                 .run(NodeCommands.readFile(K3sPaths.CONFIG))
                                 .stdout(),

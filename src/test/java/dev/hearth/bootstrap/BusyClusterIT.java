@@ -21,21 +21,20 @@ import org.junit.jupiter.api.Timeout;
 class BusyClusterIT extends AbstractCommandTest {
     @Test
     void keepsStoredPlanWhenRunCannotStart() throws Exception {
-        ClusterDraft building = workbench.initialDraft();
-        workbench.clusters().save(building);
-        workbench
-                .planFiles()
+        ClusterDraft building = adapters.initialDraft();
+        adapters.clusters().save(building);
+        adapters.planFiles()
                 .write(
                         building.withNodes(building.nodes().subList(0, 1))
                                 .withPlatform(building.platform().withScope("control-plane")),
                         Path.of(plan));
         beforeRun = () -> {
-            assertEquals(1, workbench.clusters().load("practice").nodes().size());
+            assertEquals(1, adapters.clusters().load("practice").nodes().size());
             throw Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", "journal.jsonl"))
                     .asException();
         };
         assertEquals(ExitCodes.FINDINGS, run("apply", plan, "--accept-new-host-keys"), this::output);
-        assertEquals(building, workbench.clusters().load("practice"));
+        assertEquals(building, adapters.clusters().load("practice"));
     }
 
     @Test
@@ -43,10 +42,10 @@ class BusyClusterIT extends AbstractCommandTest {
         build(1, "control-plane");
         Files.writeString(Path.of(plan), "# the rack in the cellar\n" + Files.readString(Path.of(plan)));
         String before = Files.readString(Path.of(plan));
-        ClusterDraft stored = workbench.clusters().load("practice");
+        ClusterDraft stored = adapters.clusters().load("practice");
         List<String> planned = new ArrayList<>();
         writeLock = Optional.of(() -> {
-            planned.add(workbench.clusters().load("practice").nodes().getLast().name());
+            planned.add(adapters.clusters().load("practice").nodes().getLast().name());
             throw Problem.blocking(
                             ProblemCode.CLUSTER_BUSY,
                             Map.of(
@@ -68,9 +67,9 @@ class BusyClusterIT extends AbstractCommandTest {
         assertEquals(ExitCodes.FINDINGS, run(addNodeArgs), this::output);
         assertEquals("node2", planned.getFirst(), "the recovery kit holds the plan with it");
         assertEquals(before, Files.readString(Path.of(plan)));
-        assertEquals(stored, workbench.clusters().load("practice"));
+        assertEquals(stored, adapters.clusters().load("practice"));
         writeLock = Optional.empty();
         assertEquals(ExitCodes.OK, run(addNodeArgs), this::output);
-        assertEquals(2, workbench.clusters().load("practice").nodes().size());
+        assertEquals(2, adapters.clusters().load("practice").nodes().size());
     }
 }

@@ -39,7 +39,7 @@ class CliInternalErrorIT {
         assertTrue(text.contains("Internal error in Hearth"), text);
         assertFalse(text.contains("\tat "), text);
         try (Stream<Path> reports = Files.list(home.resolve(".local/state/hearth/faults"))) {
-            assertTrue(Files.readString(reports.findFirst().orElseThrow()).contains("PracticeWorkbench.create"));
+            assertTrue(Files.readString(reports.findFirst().orElseThrow()).contains("PracticeAdapters.create"));
         }
     }
 }

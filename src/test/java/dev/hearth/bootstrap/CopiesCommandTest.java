@@ -124,10 +124,11 @@ class CopiesCommandTest {
                         folder.resolve("cache").toString()),
                 folder);
         HearthCommand command = new HearthCommand(
-                () -> new RealWorkbench(folders, Map.of(), folder),
+                () -> new RealAdapters(folders, Map.of(), folder),
                 () -> {
                     throw new AssertionError("no practice");
                 },
+                new JacksonJsonFormat(),
                 request -> ExitCodes.FAILED);
         return new CommandLine(command)
                 .setOut(new PrintWriter(out))

@@ -18,9 +18,8 @@ class DrillCommandIT extends AbstractCommandTest {
     /** Slow disks get a 15 s lease. No other server takes the VIP before it expires. */
     @Test
     void waitsForLongLeaseToExpire() throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        workbench
-                .planFiles()
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles()
                 .write(
                         draft.withNodes(draft.nodes().subList(0, 3))
                                 .withPlatform(draft.platform().withScope("control-plane")),

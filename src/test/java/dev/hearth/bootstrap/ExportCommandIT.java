@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
@@ -49,7 +50,7 @@ class ExportCommandIT extends AbstractCommandTest {
 
         build(nodesWithAgent(), "control-plane");
         for (var node : spec.nodes()) {
-            NodeClient shell = new NodeClient(node.name(), workbench.hosts().connect(node.access()));
+            NodeClient shell = new NodeClient(node.name(), adapters.hosts().connect(node.access()));
             String scriptConfig = Files.readString(fakeNodes.file(node.name(), "/etc/rancher/k3s/config.yaml"));
             assertEquals(
                     maskedConfig(shell.readFile("/etc/rancher/k3s/config.yaml").orElseThrow()),
@@ -132,7 +133,7 @@ class ExportCommandIT extends AbstractCommandTest {
 
     @Test
     void promptsForDnsCredentialAndSendsItOnStdin() throws Exception {
-        workbench.secrets().put(SecretRef.dnsCredential(), Secret.of("canary-of-dns"));
+        adapters.secrets().put(SecretRef.dnsCredential(), Secret.of("canary-of-dns"));
         ClusterDraft.Certificates acme = new ClusterDraft.Certificates(
                 "home.example.com",
                 "me@example.com",
@@ -156,9 +157,8 @@ class ExportCommandIT extends AbstractCommandTest {
     /** Runs both the script and the steps, and asserts that every object of the script matches what the steps apply. */
     private List<String> objectsMissingFromScript(ClusterDraft.Certificates certificates, String input)
             throws Exception {
-        ClusterDraft draft = workbench
-                .initialDraft()
-                .withNodes(workbench.initialDraft().nodes().subList(0, 1));
+        ClusterDraft draft = adapters.initialDraft()
+                .withNodes(adapters.initialDraft().nodes().subList(0, 1));
         spec = export(draft.withPlatform(
                 draft.platform().withCertificates(certificates).withScope("platform")));
         FakeScriptNodes fakeNodes = new FakeScriptNodes(folder.resolve("homelab"), spec);
@@ -187,7 +187,7 @@ class ExportCommandIT extends AbstractCommandTest {
 
     @Test
     void scriptStopsBeforeChangesWhenChecksFail() throws Exception {
-        spec = export("control-plane", workbench.initialDraft().nodes().subList(0, 2));
+        spec = export("control-plane", adapters.initialDraft().nodes().subList(0, 2));
         FakeScriptNodes fakeNodes = new FakeScriptNodes(folder.resolve("homelab"), spec);
         assertNotEquals(0, fakeNodes.run(script, "wrong\nwrong\nwrong\n").exitCode());
         assertNotEquals(0, fakeNodes.run(script, "").exitCode());
@@ -215,7 +215,7 @@ class ExportCommandIT extends AbstractCommandTest {
     /** With the e flag, GNU sed executes its replacement text. */
     @Test
     void rejectsCommandInjectionInInterfaceName() throws Exception {
-        spec = export("control-plane", workbench.initialDraft().nodes().subList(0, 1));
+        spec = export("control-plane", adapters.initialDraft().nodes().subList(0, 1));
         FakeScriptNodes fakeNodes = new FakeScriptNodes(folder.resolve("homelab"), spec);
         for (String path : List.of("/route", "/interface")) {
             Files.writeString(fakeNodes.file("node1", path), "id|e;#");
@@ -234,7 +234,8 @@ class ExportCommandIT extends AbstractCommandTest {
             assertEquals(
                     0,
                     new ProcessBuilder("bash", "-n", script.toString()).start().waitFor());
-            for (Step step : workbench.prepare(spec).plan().steps()) {
+            for (Step step :
+                    adapters.useCases().buildCluster().plan(spec).plan().steps()) {
                 assertTrue(text.contains(step.info().id().value()), step.info().id()::value);
             }
             Files.delete(script);
@@ -244,11 +245,9 @@ class ExportCommandIT extends AbstractCommandTest {
     /** k3s would not start without the remediation, and the script would wait in vain. */
     @Test
     void refusesExportWhenPlanHasRemediations() throws Exception {
-        workbench
-                .planFiles()
+        adapters.planFiles()
                 .write(
-                        workbench
-                                .initialDraft()
+                        adapters.initialDraft()
                                 .withDecisions(
                                         PreflightDecisions.NONE.toggleRemediations(List.of("node1/net.fw"), true)),
                         Path.of(plan));
@@ -262,25 +261,24 @@ class ExportCommandIT extends AbstractCommandTest {
 
     private List<ClusterDraft.Node> nodesWithAgent() {
         List<ClusterDraft.Node> nodes =
-                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 2));
+                new ArrayList<>(adapters.initialDraft().nodes().subList(0, 2));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         return nodes;
     }
 
     private ClusterSpec practiceSpec(List<ClusterDraft.Node> nodes) {
-        ClusterDraft draft = workbench.initialDraft();
-        return Objects.requireNonNull(workbench
-                .check(nodes.isEmpty() ? draft : draft.withNodes(nodes))
+        ClusterDraft draft = adapters.initialDraft();
+        return Objects.requireNonNull(ClusterDraftValidator.validate(nodes.isEmpty() ? draft : draft.withNodes(nodes))
                 .spec());
     }
 
     private ClusterSpec export(String scope, List<ClusterDraft.Node> nodes) throws Exception {
-        ClusterDraft draft = workbench.initialDraft().withNodes(nodes);
+        ClusterDraft draft = adapters.initialDraft().withNodes(nodes);
         return export(draft.withPlatform(draft.platform().withScope(scope)));
     }
 
     private ClusterSpec export(ClusterDraft draft) throws Exception {
-        workbench.planFiles().write(draft, Path.of(plan));
+        adapters.planFiles().write(draft, Path.of(plan));
         script = folder.resolve("build.sh");
         assertEquals(ExitCodes.OK, runWithoutSecrets("export", plan, "--to", script.toString()), this::output);
         assertEquals(
@@ -290,7 +288,7 @@ class ExportCommandIT extends AbstractCommandTest {
                 script,
                 text.replaceFirst(
                         "(?m)^keep_kubeconfig \\S+ ", "keep_kubeconfig " + folder.resolve("kubeconfig.yaml") + " "));
-        return Objects.requireNonNull(workbench.check(draft).spec());
+        return Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec());
     }
 
     /** Returns a k3s configuration with its secret values masked. */

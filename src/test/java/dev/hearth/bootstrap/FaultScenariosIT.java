@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
@@ -18,7 +20,6 @@ import dev.hearth.port.FailureDiagnostics;
 import dev.hearth.port.Preflight;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.ui.Workbench.InjectableFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,56 +34,59 @@ import org.junit.jupiter.api.Timeout;
 /** Tests the ten Practice fault scenarios: each fault is reported and fixed, and the cluster becomes ready. */
 @Timeout(180)
 class FaultScenariosIT {
-    private PracticeWorkbench workbench;
+    private PracticeAdapters adapters;
     private final List<RunEvent> events = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void setUp() throws Exception {
-        workbench = PracticeWorkbench.create(new FastForwardClock());
+        adapters = PracticeAdapters.create(new FastForwardClock());
         for (NodeSpec node : withFourthNode().nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
     }
 
     @AfterEach
     void tearDown() {
-        workbench.close();
+        adapters.close();
     }
 
     private ClusterSpec spec(ClusterDraft draft) {
         return Objects.requireNonNull(
-                workbench.check(draft).spec(),
-                () -> workbench.check(draft).problems().toString());
+                ClusterDraftValidator.validate(draft).spec(),
+                () -> ClusterDraftValidator.validate(draft).problems().toString());
     }
 
     private ClusterSpec controlPlane() {
-        return spec(workbench
-                .initialDraft()
-                .withPlatform(workbench.initialDraft().platform().withScope("control-plane")));
+        return spec(adapters.initialDraft()
+                .withPlatform(adapters.initialDraft().platform().withScope("control-plane")));
     }
 
     private ClusterSpec platform() {
-        return spec(workbench.initialDraft());
+        return spec(adapters.initialDraft());
     }
 
     private ClusterSpec withFourthNode() {
-        List<ClusterDraft.Node> nodes = new ArrayList<>(workbench.initialDraft().nodes());
+        List<ClusterDraft.Node> nodes = new ArrayList<>(adapters.initialDraft().nodes());
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "", "", ClusterDraft.Ssh.empty()));
-        return spec(workbench
-                .initialDraft()
-                .withPlatform(workbench.initialDraft().platform().withScope("control-plane"))
+        return spec(adapters.initialDraft()
+                .withPlatform(adapters.initialDraft().platform().withScope("control-plane"))
                 .withNodes(nodes));
     }
 
     /** Returns the spec as the window fills it in when the user selects the fault. */
     private ClusterSpec withRoute53(SimulatedFault fault) {
-        return spec(workbench.homelab().prepareDraft(fault, workbench.initialDraft()));
+        return spec(adapters.homelab().prepareDraft(fault, adapters.initialDraft()));
     }
 
     private Outcome run(ClusterSpec spec, RunEvent.Mode mode) throws Exception {
         events.clear();
-        return workbench
-                .start(workbench.prepare(spec), mode, entry -> events.add(entry.event()), line -> {})
+        return adapters.useCases()
+                .runPlan()
+                .start(
+                        adapters.useCases().buildCluster().plan(spec),
+                        mode,
+                        entry -> events.add(entry.event()),
+                        line -> {})
                 .await();
     }
 
@@ -107,7 +111,7 @@ class FaultScenariosIT {
 
     /** Returns the findings that prevent a build from starting. */
     private List<ProblemCode> preflightCodes(ClusterSpec spec) throws Exception {
-        return codes(workbench.preflight().inspect(spec).findings());
+        return codes(adapters.preflight().inspect(spec).findings());
     }
 
     private static List<ProblemCode> codes(List<Preflight.Finding> findings) {
@@ -123,18 +127,18 @@ class FaultScenariosIT {
 
     private void assertBuildFailsUntilFixed(SimulatedFault fault, ClusterSpec spec, ProblemCode expected)
             throws Exception {
-        workbench.homelab().setFault(fault, true);
+        adapters.homelab().setFault(fault, true);
         assertEquals(Outcome.FAILED, apply(spec));
         assertTrue(failureCodes().contains(expected), this::describeFailures);
-        workbench.homelab().setFault(fault, false);
+        adapters.homelab().setFault(fault, false);
         assertEquals(Outcome.READY, apply(spec), this::describeFailures);
     }
 
     private void assertPreflightDetects(SimulatedFault fault, ProblemCode expected) throws Exception {
         assertEquals(List.of(), preflightCodes(controlPlane()));
-        workbench.homelab().setFault(fault, true);
+        adapters.homelab().setFault(fault, true);
         assertTrue(preflightCodes(controlPlane()).contains(expected), () -> expected + " is not found");
-        workbench.homelab().setFault(fault, false);
+        adapters.homelab().setFault(fault, false);
         assertEquals(List.of(), preflightCodes(controlPlane()));
         assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
     }
@@ -156,7 +160,7 @@ class FaultScenariosIT {
 
     @Test
     void diagnosesAndRemediatesBlockedVxlanPort() throws Exception {
-        workbench.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
+        adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
         assertTrue(
                 preflightCodes(platform()).contains(ProblemCode.PREFLIGHT_MESH_PORTS),
                 "the checks know it; whoever was looked at before is built on");
@@ -174,7 +178,7 @@ class FaultScenariosIT {
                 .orElseThrow();
         FailureDiagnostics.Failure failure = new FailureDiagnostics.Failure(failed.problem(), "cert-manager", "");
         List<Preflight.Finding> causes =
-                workbench.diagnosis().inspect(platform(), List.of(failure)).findCauses(failure);
+                adapters.diagnosis().inspect(platform(), List.of(failure)).findCauses(failure);
         assertEquals(
                 ProblemCode.PREFLIGHT_FIREWALL,
                 Objects.requireNonNull(causes.getFirst().problem()).code());
@@ -206,7 +210,7 @@ class FaultScenariosIT {
 
     @Test
     void resumesAfterNodeDiesDuringJoin() throws Exception {
-        workbench.homelab().setFault(SimulatedFault.NODE_DIES, true);
+        adapters.homelab().setFault(SimulatedFault.NODE_DIES, true);
         assertEquals(Outcome.FAILED, apply(controlPlane()));
         assertEquals(
                 List.of("node3/join-server"),
@@ -214,27 +218,27 @@ class FaultScenariosIT {
                         .filter(RunEvent.StepFailed.class::isInstance)
                         .map(event -> ((RunEvent.StepFailed) event).step().value())
                         .toList());
-        workbench.homelab().setFault(SimulatedFault.NODE_DIES, false);
+        adapters.homelab().setFault(SimulatedFault.NODE_DIES, false);
         assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
     }
 
     @Test
     void detectsAndRepairsMissingTlsSan() throws Exception {
-        assertFalse(workbench.homelab().canInject(SimulatedFault.SAN_MISSING), "there is no cluster yet");
+        assertFalse(adapters.homelab().canInject(SimulatedFault.SAN_MISSING), "there is no cluster yet");
         assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
         NodeSpec node4 = withFourthNode().nodes().getLast();
-        assertEquals(List.of(), codes(workbench.operations().checkJoin(withFourthNode(), node4)));
-        Secret kubeconfig = workbench.kubeconfigs().load(workbench.kubeconfig("practice"));
-        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        assertEquals(List.of(), codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4)));
+        Secret kubeconfig = adapters.kubeconfigs().load(adapters.kubeconfig("practice"));
+        adapters.kubeconfigs().delete(adapters.kubeconfig("practice"));
         assertEquals(
                 List.of(),
-                codes(workbench.operations().checkJoin(withFourthNode(), node4)),
+                codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4)),
                 "an adopted cluster has no kubeconfig here yet");
-        workbench.kubeconfigs().merge(workbench.kubeconfig("practice"), "practice", kubeconfig);
-        workbench.homelab().setFault(SimulatedFault.SAN_MISSING, true);
-        while (!codes(workbench.operations().checkJoin(withFourthNode(), node4))
+        adapters.kubeconfigs().merge(adapters.kubeconfig("practice"), "practice", kubeconfig);
+        adapters.homelab().setFault(SimulatedFault.SAN_MISSING, true);
+        while (!codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4))
                 .equals(List.of(ProblemCode.ADD_SAN_MISSING))) {
-            workbench.homelab().clock().sleep(Duration.ofSeconds(5));
+            adapters.homelab().clock().sleep(Duration.ofSeconds(5));
         }
         assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
         assertTrue(
@@ -242,14 +246,13 @@ class FaultScenariosIT {
                         .anyMatch(event -> event instanceof RunEvent.StepDone done
                                 && done.step().value().equals("node1/config")),
                 "Hearth mends it");
-        assertEquals(List.of(), codes(workbench.operations().checkJoin(withFourthNode(), node4)));
+        assertEquals(List.of(), codes(adapters.useCases().addNode().checkJoin(withFourthNode(), node4)));
     }
 
     @Test
     void vipFaultsUseVipOfPlan() throws Exception {
-        ClusterDraft first = workbench
-                .initialDraft()
-                .withPlatform(workbench.initialDraft().platform().withScope("control-plane"));
+        ClusterDraft first = adapters.initialDraft()
+                .withPlatform(adapters.initialDraft().platform().withScope("control-plane"));
         ClusterDraft.Network old = first.network();
         ClusterDraft moved = first.withNetwork(new ClusterDraft.Network(
                 old.subnet(),
@@ -280,7 +283,7 @@ class FaultScenariosIT {
     }
 
     private InjectableFault faultSwitch(String id) {
-        return workbench.faults().stream()
+        return adapters.faults().stream()
                 .filter(candidate -> candidate.id().equals(id))
                 .findFirst()
                 .orElseThrow();
@@ -289,22 +292,22 @@ class FaultScenariosIT {
     @Test
     void failsWhileServiceLbIsEnabled() throws Exception {
         assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
-        workbench.homelab().setFault(SimulatedFault.SERVICE_LB_ON, true);
-        workbench.homelab().clock().sleep(Duration.ofMinutes(2));
+        adapters.homelab().setFault(SimulatedFault.SERVICE_LB_ON, true);
+        adapters.homelab().clock().sleep(Duration.ofMinutes(2));
         assertEquals(Outcome.FAILED, apply(controlPlane()));
         assertEquals(List.of(ProblemCode.K3S_SETTING_FOREIGN), failureCodes(), this::describeFailures);
-        workbench.homelab().setFault(SimulatedFault.SERVICE_LB_ON, false);
-        workbench.homelab().clock().sleep(Duration.ofMinutes(2));
+        adapters.homelab().setFault(SimulatedFault.SERVICE_LB_ON, false);
+        adapters.homelab().clock().sleep(Duration.ofMinutes(2));
         assertEquals(Outcome.READY, apply(controlPlane()), this::describeFailures);
     }
 
     @Test
     void restoresLostSealingKeysFromRecoveryKit() throws Exception {
         assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
-        workbench.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, true);
+        adapters.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, true);
         assertEquals(Outcome.FAILED, apply(platform()), "a new key would open nothing that was sealed so far");
         assertEquals(List.of(ProblemCode.SEALING_KEY_LOST), failureCodes(), this::describeFailures);
-        workbench.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, false);
+        adapters.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, false);
         assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
         assertEquals(
                 Optional.of("0 keys; 1 in the kit"),

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.engine.state.RunEvent;
@@ -24,13 +25,13 @@ class FqdnNodeNamesIT extends AbstractCommandTest {
 
     /** Builds the cluster with the node names that the k3s installer would choose. */
     private void buildExistingCluster() throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        ClusterSpec spec = workbench
-                .check(draft.withPlatform(draft.platform().withScope("control-plane")))
+        ClusterDraft draft = adapters.initialDraft();
+        ClusterSpec spec = ClusterDraftValidator.validate(
+                        draft.withPlatform(draft.platform().withScope("control-plane")))
                 .spec();
         for (NodeSpec node : spec.nodes()) {
-            workbench.homelab().renameHost(node.name(), node.name() + DOMAIN);
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.homelab().renameHost(node.name(), node.name() + DOMAIN);
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
         List<NodeSpec> nodes = spec.nodes().stream()
                 .map(node -> new NodeSpec(node.name() + DOMAIN, node.role(), node.access(), node.address(), null))
@@ -39,8 +40,13 @@ class FqdnNodeNamesIT extends AbstractCommandTest {
                 spec.name(), spec.addresses(), null, nodes, null, spec.sources(), spec.order(), spec.decisions());
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
-                        .start(workbench.prepare(fqdnSpec), RunEvent.Mode.APPLY, entry -> {}, line -> {})
+                adapters.useCases()
+                        .runPlan()
+                        .start(
+                                adapters.useCases().buildCluster().plan(fqdnSpec),
+                                RunEvent.Mode.APPLY,
+                                entry -> {},
+                                line -> {})
                         .await());
     }
 
@@ -69,7 +75,7 @@ class FqdnNodeNamesIT extends AbstractCommandTest {
     }
 
     private List<String> plannedNodeNames(String file) throws Exception {
-        return workbench.planFiles().read(Path.of(file)).draft().nodes().stream()
+        return adapters.planFiles().read(Path.of(file)).draft().nodes().stream()
                 .map(ClusterDraft.Node::name)
                 .toList();
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
@@ -55,10 +56,9 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
     @Test
     void ignoresIngressIpWhenPlanHasNoPlatform() throws Exception {
         build(3, "platform");
-        ClusterDraft built = workbench.planFiles().read(Path.of(plan)).draft();
+        ClusterDraft built = adapters.planFiles().read(Path.of(plan)).draft();
         ClusterDraft.Network lan = built.network();
-        workbench
-                .planFiles()
+        adapters.planFiles()
                 .write(
                         built.withPlatform(built.platform().withScope("control-plane"))
                                 .withNetwork(new ClusterDraft.Network(
@@ -80,20 +80,20 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
      * @param times how many requests to the API server at the VIP fail with the given problem
      */
     private ClusterHealth checkHealth(int times, ProblemCode problem) throws Exception {
-        ClusterSpec spec = Objects.requireNonNull(workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        ClusterSpec spec = Objects.requireNonNull(ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec());
         remainingApiFailures = times;
         LocalNetwork network = intercept(
                 LocalNetwork.class,
-                workbench.network(),
+                adapters.network(),
                 (method, firstArgument) -> method.equals("pingApi")
                                 && spec.addresses().vip().equals(firstArgument)
                                 && remainingPingFailures-- > 0
                         ? Optional.of(Optional.empty())
                         : Optional.empty());
         KubernetesApiFactory apis =
-                intercept(KubernetesApiFactory.class, workbench.homelab().apis(), (method, firstArgument) -> {
+                intercept(KubernetesApiFactory.class, adapters.homelab().apis(), (method, firstArgument) -> {
                     if (!method.equals("open")) {
                         return Optional.empty();
                     }
@@ -107,13 +107,13 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
         return ClusterHealthCheck.checkLeniently(
                 spec,
                 new StepPorts(
-                        workbench.hosts(),
+                        adapters.hosts(),
                         apis,
-                        workbench.homelab().artifacts(),
+                        adapters.homelab().artifacts(),
                         network,
-                        workbench.kubeconfigs(),
-                        workbench.kubeconfig("practice")),
-                workbench.clock().instant());
+                        adapters.kubeconfigs(),
+                        adapters.kubeconfig("practice")),
+                adapters.clock().instant());
     }
 
     private interface Interceptor {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.network.Ipv4;
@@ -36,7 +37,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 Path.of(plan),
                 "# the rack in the cellar\n" + Files.readString(Path.of(plan))
                         + "accepted: [node2/os.virt, node3/os.virt]\n");
-        workbench.clusters().save(workbench.planFiles().read(Path.of(plan)).draft());
+        adapters.clusters().save(adapters.planFiles().read(Path.of(plan)).draft());
 
         assertEquals(ExitCodes.FINDINGS, run("remove-node", plan, "node3", "--confirm", "node3"), err::toString);
         assertTrue(err.toString().contains("reduces fault tolerance"), err::toString);
@@ -53,10 +54,10 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertTrue(written.contains("# the rack in the cellar"), written);
         assertEquals(
                 java.util.Set.of("node2/os.virt"),
-                workbench.planFiles().read(Path.of(plan)).draft().accepted());
+                adapters.planFiles().read(Path.of(plan)).draft().accepted());
         assertEquals(
                 java.util.Set.of("node2/os.virt"),
-                workbench.clusters().load("practice").accepted());
+                adapters.clusters().load("practice").accepted());
 
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
         assertEquals(
@@ -97,7 +98,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void removesDeadServerButRefusesRemovalThatLosesQuorum() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().setPower("node2", false);
+        adapters.homelab().setPower("node2", false);
         assertEquals(
                 ExitCodes.FINDINGS,
                 run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
@@ -125,7 +126,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 ExitCodes.OK,
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
                 this::output);
-        workbench.homelab().setPower("node4", false);
+        adapters.homelab().setPower("node4", false);
         assertEquals(
                 ExitCodes.FAILED,
                 run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"),
@@ -143,12 +144,12 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void removalIgnoresAgentThatWasAlreadyOffline() throws Exception {
         List<dev.hearth.domain.cluster.ClusterDraft.Node> nodes =
-                new java.util.ArrayList<>(workbench.initialDraft().nodes());
+                new java.util.ArrayList<>(adapters.initialDraft().nodes());
         nodes.add(new dev.hearth.domain.cluster.ClusterDraft.Node(
                 "node4", "192.168.5.14", "", "agent", "", dev.hearth.domain.cluster.ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
-        workbench.homelab().setPower("node4", false);
-        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(70));
+        adapters.homelab().setPower("node4", false);
+        adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(70));
         assertEquals(
                 ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::output);
         assertTrue(out.toString().contains("away as before: node4"), this::output);
@@ -157,11 +158,11 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void restoresAutomaticRestartAfterAbortedServerRemoval() throws Exception {
         build(2, "control-plane");
-        var shell = new dev.hearth.node.NodeClient("node2", workbench.hosts().connect(node(2).access()));
+        var shell = new dev.hearth.node.NodeClient("node2", adapters.hosts().connect(node(2).access()));
         shell.runChecked(dev.hearth.node.NodeCommands.disableRestart(dev.hearth.node.K3sPaths.SERVER_UNIT));
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         api().objects().delete(new dev.hearth.domain.kubernetes.ObjectRef("v1", "Node", "", "node2"));
-        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
         assertEquals(List.of("node1", "node2"), nodeNames(), "k3s ended, and systemd started it again");
     }
 
@@ -186,28 +187,28 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void uninstallCleansReachableNodesAndOfflineNodeOnRetry() throws Exception {
         build(3, "control-plane");
-        workbench.clusters().save(workbench.initialDraft());
-        workbench.clusters().markBuilt("practice", java.time.Instant.EPOCH);
-        Path userKubeconfig = workbench.kubeconfigs().defaultFile();
-        Secret kubeconfig = workbench.kubeconfigs().load(workbench.kubeconfig("practice"));
-        workbench.kubeconfigs().merge(userKubeconfig, "practice", kubeconfig);
-        workbench.homelab().setPower("node2", false);
+        adapters.clusters().save(adapters.initialDraft());
+        adapters.clusters().markBuilt("practice", java.time.Instant.EPOCH);
+        Path userKubeconfig = adapters.kubeconfigs().defaultFile();
+        Secret kubeconfig = adapters.kubeconfigs().load(adapters.kubeconfig("practice"));
+        adapters.kubeconfigs().merge(userKubeconfig, "practice", kubeconfig);
+        adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.FAILED, run("uninstall", plan, "--confirm", "practice"), this::output);
         assertTrue(err.toString().contains("192.168.5.12"), err::toString);
         assertEquals("", leftovers("192.168.5.11"));
         assertEquals("", leftovers("192.168.5.13"));
-        assertTrue(workbench.clusters().list().getFirst().builtAt().isPresent(), "a node has it still");
-        workbench.homelab().setPower("node2", true);
+        assertTrue(adapters.clusters().list().getFirst().builtAt().isPresent(), "a node has it still");
+        adapters.homelab().setPower("node2", true);
         awaitSsh("192.168.5.12");
         assertEquals(ExitCodes.OK, run("uninstall", plan, "--confirm", "practice"), this::output);
-        assertTrue(workbench.clusters().list().getFirst().builtAt().isEmpty(), "the welcome page would call it built");
+        assertTrue(adapters.clusters().list().getFirst().builtAt().isEmpty(), "the welcome page would call it built");
         assertTrue(out.toString().contains("kubectl config delete-context practice"), this::output);
-        assertTrue(workbench.kubeconfigs().contains(userKubeconfig, "practice", kubeconfig), "it is not Hearth's file");
+        assertTrue(adapters.kubeconfigs().contains(userKubeconfig, "practice", kubeconfig), "it is not Hearth's file");
         assertEquals(
                 dev.hearth.domain.problem.ProblemCode.KUBECONFIG_UNREADABLE,
                 org.junit.jupiter.api.Assertions.assertThrows(
                                 dev.hearth.domain.problem.ProblemException.class,
-                                () -> workbench.kubeconfigs().load(workbench.kubeconfig("practice")))
+                                () -> adapters.kubeconfigs().load(adapters.kubeconfig("practice")))
                         .problem()
                         .code());
         assertEquals("", leftovers("192.168.5.12"));
@@ -235,8 +236,8 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     void drillFailsWhileServerIsOffline(int seconds) throws Exception {
         build(3, "control-plane");
         String before = vipHolder();
-        workbench.homelab().setPower("node3", false);
-        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(seconds));
+        adapters.homelab().setPower("node3", false);
+        adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(seconds));
         assertEquals(ExitCodes.FAILED, run("drill", plan, "--json"), this::output);
         assertTrue(output().contains("drill-not-whole"), this::output);
         assertFalse(output().contains("delete Pod"), this::output);
@@ -248,8 +249,8 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     void reportsLostQuorum() throws Exception {
         build(2, "control-plane");
         Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node2/ssh]\n");
-        workbench.homelab().setPower("node2", false);
-        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        adapters.homelab().setPower("node2", false);
+        adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
         assertEquals(ExitCodes.FAILED, run("repair", plan), this::output);
         assertFalse(out.toString().contains("No configuration drift found."), this::output);
         for (String[] args : List.of(
@@ -259,9 +260,9 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
             assertEquals(ExitCodes.FAILED, run(args), this::output);
             assertTrue(output().contains("quorum-lost"), this::output);
         }
-        workbench.homelab().reinstall("node2");
-        workbench.homelab().setPower("node1", false);
-        List.of("node1", "node2").forEach(node -> workbench.homelab().setPower(node, true));
+        adapters.homelab().reinstall("node2");
+        adapters.homelab().setPower("node1", false);
+        List.of("node1", "node2").forEach(node -> adapters.homelab().setPower(node, true));
         awaitSsh("192.168.5.12");
         assertEquals(ExitCodes.FAILED, run("repair", plan, "--json", "--host-key", hostKeyOption(2)), this::output);
         assertTrue(
@@ -276,15 +277,14 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 ExitCodes.OK,
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
                 this::output);
-        ClusterDraft built = workbench.planFiles().read(Path.of(plan)).draft();
-        var shell = new dev.hearth.node.NodeClient("node4", workbench.hosts().connect(node(4).access()));
+        ClusterDraft built = adapters.planFiles().read(Path.of(plan)).draft();
+        var shell = new dev.hearth.node.NodeClient("node4", adapters.hosts().connect(node(4).access()));
         String config = shell.readFile(dev.hearth.node.K3sPaths.CONFIG).orElseThrow();
         ClusterDraft.Node server = built.nodes().get(3);
         for (ClusterDraft.Node other : List.of(
                 new ClusterDraft.Node("node4", server.host(), "", "agent", "", ClusterDraft.Ssh.empty()),
                 new ClusterDraft.Node("node5", server.host(), "", "", "", ClusterDraft.Ssh.empty()))) {
-            workbench
-                    .planFiles()
+            adapters.planFiles()
                     .write(
                             built.withNodes(Stream.concat(built.nodes().stream().limit(3), Stream.of(other))
                                     .toList()),
@@ -294,7 +294,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
             }
             assertEquals(config, shell.readFile(dev.hearth.node.K3sPaths.CONFIG).orElseThrow());
         }
-        workbench.planFiles().write(built, Path.of(plan));
+        adapters.planFiles().write(built, Path.of(plan));
         assertEquals(
                 ExitCodes.OK, run("remove-node", plan, "node4", "--confirm", "node4", "--accept-quorum"), this::output);
         api().apply(KubeVipManifests.manifests(
@@ -318,7 +318,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void statusReflectsNumberOfOfflineServers() throws Exception {
         build(3, "platform");
-        workbench.clusters().markBuilt("practice", java.time.Instant.EPOCH);
+        adapters.clusters().markBuilt("practice", java.time.Instant.EPOCH);
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
         assertEquals(ClusterHealth.Level.HEALTHY, storedHealthLevel());
         assertTrue(
@@ -333,7 +333,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                         .anyMatch(line ->
                                 line.matches("Traefik +(\\d+) of \\1 steps up to date, 1 of 1 workloads ready")),
                 this::output);
-        workbench.homelab().setPower("node3", false);
+        adapters.homelab().setPower("node3", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
         assertTrue(out.toString().contains("etcd: 2 of 3 members healthy; tolerates 0 failures."), this::output);
         assertTrue(
@@ -351,7 +351,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                         .contains(
                                 "\"event\":\"health\",\"level\":\"degraded\",\"api\":true,\"pages\":true,\"servers\":3,\"voting\":2,\"may-fail\":0"),
                 this::output);
-        workbench.homelab().setPower("node2", false);
+        adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan, "--steps"), this::output);
         assertTrue(out.toString().contains("0 of 3 servers reachable (quorum needs 2)"), this::output);
         assertEquals(ClusterHealth.Level.BROKEN, storedHealthLevel());
@@ -359,8 +359,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     /** Returns the health level shown in the cluster list. */
     private ClusterHealth.Level storedHealthLevel() throws Exception {
-        return workbench
-                .clusters()
+        return adapters.clusters()
                 .list()
                 .getFirst()
                 .lastHealthCheck()
@@ -400,8 +399,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                         && !out.toString().contains("rolling restart"),
                 this::output);
         assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
-        assertEquals(
-                4, workbench.planFiles().read(Path.of(plan)).draft().nodes().size());
+        assertEquals(4, adapters.planFiles().read(Path.of(plan)).draft().nodes().size());
         assertEquals(ExitCodes.OK, run("add-node", plan, "--name", "node4", "--host", "192.168.5.14"), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
 
@@ -419,7 +417,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void findingsOnExistingNodesDoNotBlockJoin() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
+        adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
         assertEquals(
                 ExitCodes.OK,
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
@@ -429,9 +427,8 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
 
     @Test
     void everyCommandSupportsAcceptNewHostKeys() throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        workbench
-                .planFiles()
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles()
                 .write(
                         draft.withPlatform(draft.platform()
                                 .withGit(new ClusterDraft.Git("", "git@git.home:home.git", "", "", "", ""))),
@@ -465,12 +462,10 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     @Test
     void skipsGitHostKeyForCommandsThatDoNotUseGit() throws Exception {
         build(1, "control-plane");
-        ClusterDraft draft = workbench.planFiles().read(Path.of(plan)).draft();
-        workbench
-                .planFiles()
+        ClusterDraft draft = adapters.planFiles().read(Path.of(plan)).draft();
+        adapters.planFiles()
                 .write(
-                        draft.withPlatform(workbench
-                                .initialDraft()
+                        draft.withPlatform(adapters.initialDraft()
                                 .platform()
                                 .withGit(new ClusterDraft.Git("", "git@git.home:home.git", "", "", "", ""))),
                         Path.of(plan));
@@ -504,8 +499,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run(addNodeArgs), this::output);
         assertEquals(
                 Path.of("id_lab").toAbsolutePath().toString(),
-                workbench
-                        .planFiles()
+                adapters.planFiles()
                         .read(Path.of(plan))
                         .draft()
                         .nodes()
@@ -557,14 +551,12 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
     }
 
     private void introduceDrift() throws Exception {
-        var access = workbench
-                .check(workbench.initialDraft())
+        var access = ClusterDraftValidator.validate(adapters.initialDraft())
                 .spec()
                 .nodes()
                 .getFirst()
                 .access();
-        workbench
-                .hosts()
+        adapters.hosts()
                 .connect(access)
                 .run(dev.hearth.node.NodeCommands.writeFile(
                         "/etc/rancher/k3s/config.yaml",

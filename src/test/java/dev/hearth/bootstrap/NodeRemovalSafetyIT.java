@@ -63,7 +63,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
     void requiresAcceptingVolumeLossForDeadNode() throws Exception {
         build(3, "control-plane");
         createLocalVolume("node2");
-        workbench.homelab().setPower("node2", false);
+        adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.FINDINGS, run("remove-node", plan, "node2", "--confirm", "node2"), this::output);
         assertTrue(err.toString().contains("only on node2, which is unreachable: apps/data 5Gi"), err::toString);
         assertEquals(3, nodeNames().size());
@@ -97,7 +97,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("uninstall", plan, "--confirm", "practice"), this::output);
         assertEquals(
                 List.of(),
-                new NodeClient("node4", workbench.hosts().connect(node(4).access()))
+                new NodeClient("node4", adapters.hosts().connect(node(4).access()))
                         .listLeftovers(Ipv4.of("192.168.5.200")));
     }
 }

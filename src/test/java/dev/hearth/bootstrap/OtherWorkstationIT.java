@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.FindDeployKey;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.platform.GitTarget;
@@ -14,7 +16,6 @@ import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.ArtifactRepository;
-import dev.hearth.support.VerificationCache;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -44,7 +45,7 @@ class OtherWorkstationIT extends AbstractCommandTest {
     void reportsOfflineNodeWithOnlyThePlanFile() throws Exception {
         build(3, "control-plane");
         deleteLocalStateExceptPlan();
-        workbench.homelab().setPower("node1", false);
+        adapters.homelab().setPower("node1", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan), this::output);
         assertTrue(out.toString().contains("2 of 3 members healthy"), this::output);
     }
@@ -52,50 +53,48 @@ class OtherWorkstationIT extends AbstractCommandTest {
     /** The Git host already knows that key, whereas a new one would have to be registered first. */
     @Test
     void readsDeployKeyFromCluster() throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
+        ClusterDraft draft = adapters.initialDraft();
         ClusterDraft withGit = draft.withPlatform(
                 draft.platform().withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", "")));
-        workbench.planFiles().write(withGit, Path.of(plan));
+        adapters.planFiles().write(withGit, Path.of(plan));
         assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
         deleteLocalStateExceptPlan();
-        WorkbenchPlanFactory planFactory = new WorkbenchPlanFactory(
-                workbench, workbench.hosts(), workbench.homelab().apis(), VerificationCache.inMemory());
-        GitTarget.Ssh target =
-                (GitTarget.Ssh) workbench.check(withGit).spec().platform().git();
-        ClusterSpec spec = Objects.requireNonNull(workbench.check(withGit).spec());
-        assertEquals(Optional.of(Secret.of("practice")), planFactory.findDeployKey(target, spec));
+        FindDeployKey deployKeys = adapters.useCases().findDeployKey();
+        GitTarget.Ssh target = (GitTarget.Ssh)
+                ClusterDraftValidator.validate(withGit).spec().platform().git();
+        ClusterSpec spec =
+                Objects.requireNonNull(ClusterDraftValidator.validate(withGit).spec());
+        assertEquals(Optional.of(Secret.of("practice")), deployKeys.inCluster(target, spec));
         assertEquals(
                 Optional.empty(),
-                planFactory.findDeployKey(new GitTarget.Ssh("git@git.example.com:ann/other.git", "main", null), spec));
-        workbench.clusters().save(withGit);
+                deployKeys.inCluster(new GitTarget.Ssh("git@git.example.com:ann/other.git", "main", null), spec));
+        adapters.clusters().save(withGit);
         assertEquals(
                 Optional.of(Secret.of("practice")),
-                planFactory.findDeployKey(target, workbench.clusters().folder("practice")),
+                deployKeys.inStoredCluster(target, adapters.clusters().folder("practice")),
                 "the window knows the plan by its folder");
     }
 
     @Test
     void findsNoDeployKeyWhenNoClusterExists() throws Exception {
-        ClusterSpec spec =
-                Objects.requireNonNull(workbench.check(workbench.initialDraft()).spec());
-        WorkbenchPlanFactory planFactory = new WorkbenchPlanFactory(
-                workbench, workbench.hosts(), workbench.homelab().apis(), VerificationCache.inMemory());
+        ClusterSpec spec = Objects.requireNonNull(
+                ClusterDraftValidator.validate(adapters.initialDraft()).spec());
+        FindDeployKey deployKeys = adapters.useCases().findDeployKey();
         assertEquals(
                 Optional.empty(),
-                planFactory.findDeployKey(new GitTarget.Ssh("git@git.example.com:ann/home.git", "main", null), spec));
+                deployKeys.inCluster(new GitTarget.Ssh("git@git.example.com:ann/home.git", "main", null), spec));
     }
 
     /** The recovery kit is on the other workstation, so the plan refers to a file that does not exist here. */
     private void deleteLocalStateExceptPlan() throws Exception {
-        ClusterDraft draft = workbench.planFiles().read(Path.of(plan)).draft();
-        workbench
-                .planFiles()
+        ClusterDraft draft = adapters.planFiles().read(Path.of(plan)).draft();
+        adapters.planFiles()
                 .write(
                         draft.withPlatform(draft.platform()
                                 .withRecovery(new ClusterDraft.Recovery(
                                         folder.resolve("none.age").toString(), "practice", ""))),
                         Path.of(plan));
-        ArtifactRepository artifacts = workbench.artifacts("practice");
+        ArtifactRepository artifacts = adapters.artifacts("practice");
         Releases releases = artifacts.loadReleases(DownloadSources.upstream());
         for (ReleaseFile download : Stream.of(
                         releases.manifests(false), releases.k3s().binary().values())
@@ -105,8 +104,8 @@ class OtherWorkstationIT extends AbstractCommandTest {
                 Files.delete(artifacts.findCached(download).get().file());
             }
         }
-        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
-        workbench.clusters().markRemoved("practice");
-        workbench.clusters().rename("practice", workbench.initialDraft().withName("another"));
+        adapters.kubeconfigs().delete(adapters.kubeconfig("practice"));
+        adapters.clusters().markRemoved("practice");
+        adapters.clusters().rename("practice", adapters.initialDraft().withName("another"));
     }
 }

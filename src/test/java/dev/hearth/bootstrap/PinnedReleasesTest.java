@@ -6,13 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.adapter.storage.AppFolders;
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.testing.UiSamples;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class PinnedReleasesTest {
 
     @Test
     void keepsVersionsOfLastSuccessfulRunUntilUpgrade() throws Exception {
-        try (RealWorkbench workbench = new RealWorkbench(
+        try (RealAdapters adapters = new RealAdapters(
                 new AppFolders(
                         home.resolve("config"), home.resolve("data"), home.resolve("cache"), home.resolve("state")),
                 Map.of(),
@@ -37,46 +38,47 @@ class PinnedReleasesTest {
             ClusterDraft draft = UiSamples.draft()
                     .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"))
                     .withName("home");
-            workbench.clusters().create(draft);
-            ClusterSpec spec = Objects.requireNonNull(workbench.check(draft).spec());
-            Path pinnedFile = workbench.clusters().folder("home").resolve("releases.yaml");
-            run(workbench, spec, OperationType.DRILL);
+            adapters.clusters().create(draft);
+            ClusterSpec spec =
+                    Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec());
+            Path pinnedFile = adapters.clusters().folder("home").resolve("releases.yaml");
+            run(adapters, spec, OperationType.DRILL);
             assertFalse(Files.exists(pinnedFile), "a drill builds nothing");
-            run(workbench, spec, OperationType.BUILD);
+            run(adapters, spec, OperationType.BUILD);
             String bundled = Files.readString(pinnedFile);
 
-            String kubeVipVersion =
-                    prepare(workbench, spec).releases().kubeVip().version();
+            String kubeVipVersion = prepare(adapters, spec).releases().kubeVip().version();
             Files.writeString(pinnedFile, bundled.replace(kubeVipVersion, "v0.9.9"));
             assertEquals(
                     Map.of("kube-vip", kubeVipVersion),
-                    prepare(workbench, spec)
+                    prepare(adapters, spec)
                             .releases()
-                            .findNewerIn(prepare(workbench, spec).newest()));
-            run(workbench, spec, OperationType.REPAIR);
-            assertEquals("v0.9.9", prepare(workbench, spec).releases().kubeVip().version());
-            run(workbench, spec, OperationType.UPGRADE);
+                            .findNewerIn(prepare(adapters, spec).newest()));
+            run(adapters, spec, OperationType.REPAIR);
+            assertEquals("v0.9.9", prepare(adapters, spec).releases().kubeVip().version());
+            run(adapters, spec, OperationType.UPGRADE);
             assertEquals(bundled, Files.readString(pinnedFile));
 
-            workbench.clusters().markRemoved("home");
+            adapters.clusters().markRemoved("home");
             assertFalse(Files.exists(pinnedFile));
         }
     }
 
-    /** Bypasses the workbench, which would probe the plan's IP addresses. They may belong to real machines. */
-    private static PreparedPlan prepare(RealWorkbench workbench, ClusterSpec spec) throws Exception {
-        Releases releases = workbench.artifacts("home").loadReleases(spec.sources());
+    /** Bypasses the adapters, which would probe the plan's IP addresses. They may belong to real machines. */
+    private static PreparedPlan prepare(RealAdapters adapters, ClusterSpec spec) throws Exception {
+        Releases releases = adapters.artifacts("home").loadReleases(spec.sources());
         return new PreparedPlan(
                 spec,
                 releases,
-                workbench.artifacts("home").newestReleases(spec.sources(), releases),
+                adapters.artifacts("home").newestReleases(spec.sources(), releases),
                 Plan.of(List.of(), true),
                 OperationType.BUILD);
     }
 
-    private static void run(RealWorkbench workbench, ClusterSpec spec, OperationType operationType) throws Exception {
-        PreparedPlan prepared = prepare(workbench, spec).withOperation(operationType);
-        assertTrue(workbench
+    private static void run(RealAdapters adapters, ClusterSpec spec, OperationType operationType) throws Exception {
+        PreparedPlan prepared = prepare(adapters, spec).withOperation(operationType);
+        assertTrue(adapters.useCases()
+                        .runPlan()
                         .start(prepared, RunEvent.Mode.APPLY, entry -> {}, line -> {})
                         .await()
                 == RunEvent.Outcome.READY);

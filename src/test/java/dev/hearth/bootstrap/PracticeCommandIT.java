@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.Adapters;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.cli.HearthCommand;
 import dev.hearth.domain.cluster.ClusterDraft;
@@ -12,10 +13,8 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.ui.Workbench;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -30,11 +29,11 @@ import org.junit.jupiter.api.io.TempDir;
 class PracticeCommandIT {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
-    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    private final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
 
     @AfterEach
-    void closeWorkbench() {
-        workbench.close();
+    void closeAdapters() {
+        adapters.close();
     }
 
     @BeforeAll
@@ -46,12 +45,13 @@ class PracticeCommandIT {
     void practiceBuildSucceeds() throws Exception {
         assertEquals(ExitCodes.OK, run("practice", "--headless"), err::toString);
         assertTrue(out.toString().contains("3 Ready, 3 voters"), out::toString);
-        List<JournalEntry> journal = workbench.history(workbench.initialDraft().name());
+        List<JournalEntry> journal =
+                adapters.useCases().runPlan().history(adapters.initialDraft().name());
         assertTrue(
                 journal.getFirst().event() instanceof RunEvent.RunStarted
                         && journal.getLast().event() instanceof RunEvent.RunEnded,
                 "its proofs can be told when it is opened again");
-        assertEquals(List.of(), workbench.history("another"));
+        assertEquals(List.of(), adapters.useCases().runPlan().history("another"));
     }
 
     @Test
@@ -67,7 +67,7 @@ class PracticeCommandIT {
 
     @Test
     void detectsVipConflictBeforeAnyChange() {
-        workbench.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
+        adapters.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
         assertEquals(ExitCodes.FINDINGS, run("practice", "--headless"));
         assertTrue(err.toString().contains("The virtual IP is already in use"), err::toString);
     }
@@ -116,9 +116,8 @@ class PracticeCommandIT {
     @Test
     void reportsLetsEncryptUsageBeforeAndAfterIssuance(@TempDir Path folder) throws Exception {
         Path plan = folder.resolve("acme.hearth.yaml");
-        ClusterDraft first = workbench.initialDraft();
-        workbench
-                .planFiles()
+        ClusterDraft first = adapters.initialDraft();
+        adapters.planFiles()
                 .write(
                         first.withPlatform(first.platform()
                                 .withCertificates(new ClusterDraft.Certificates(
@@ -184,7 +183,7 @@ class PracticeCommandIT {
 
     private Path writePlan(Path folder) throws Exception {
         Path plan = folder.resolve("practice.hearth.yaml");
-        workbench.planFiles().write(workbench.initialDraft(), plan);
+        adapters.planFiles().write(adapters.initialDraft(), plan);
         return plan;
     }
 
@@ -198,13 +197,8 @@ class PracticeCommandIT {
     }
 
     private int run(String... args) {
-        // A command closes its workbench, but here the homelab must outlive several commands.
-        Workbench shared = (Workbench) Proxy.newProxyInstance(
-                Workbench.class.getClassLoader(),
-                new Class<?>[] {Workbench.class},
-                (proxy, method, arguments) ->
-                        method.getName().equals("close") ? null : method.invoke(workbench, arguments));
-        return new HearthCommand(() -> shared, () -> shared, practice -> 0)
+        Adapters shared = new ForwardingAdapters(adapters);
+        return new HearthCommand(() -> shared, () -> shared, new JacksonJsonFormat(), practice -> 0)
                 .createCommandLine(args)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))

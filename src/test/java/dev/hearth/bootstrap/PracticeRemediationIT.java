@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
@@ -18,7 +20,6 @@ import dev.hearth.port.Preflight.RemediationOffer;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.ui.Workbench;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -34,21 +35,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests detection and remediation with the real plan and engine on the simulated homelab. */
 @Timeout(120)
 class PracticeRemediationIT {
-    private PracticeWorkbench workbench;
+    private PracticeAdapters adapters;
     private final List<RunEvent> events = new CopyOnWriteArrayList<>();
     private final List<String> log = new CopyOnWriteArrayList<>();
 
     @BeforeEach
     void setUp() throws Exception {
-        workbench = PracticeWorkbench.create(new FastForwardClock());
+        adapters = PracticeAdapters.create(new FastForwardClock());
         for (NodeSpec node : spec(PreflightDecisions.NONE).nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
     }
 
     @AfterEach
     void tearDown() {
-        workbench.close();
+        adapters.close();
     }
 
     @ParameterizedTest
@@ -62,7 +63,7 @@ class PracticeRemediationIT {
             })
     void appliesRequestedRemediationOnce(
             SimulatedFault fault, String id, String expectedFindings, String step, String line) throws Exception {
-        workbench.homelab().setFault(fault, true);
+        adapters.homelab().setFault(fault, true);
         Report report = inspect(PreflightDecisions.NONE);
         assertEquals(
                 Set.of(expectedFindings.split(",")),
@@ -92,11 +93,11 @@ class PracticeRemediationIT {
                                         .anyMatch(change -> change.subject().contains(line)
                                                 && change.target().equals("node2"))),
                 "the review shows it");
-        assertTrue(workbench.homelab().hasFault(fault), "looking changes nothing");
+        assertTrue(adapters.homelab().hasFault(fault), "looking changes nothing");
 
         assertEquals(RunEvent.Outcome.READY, run(withRemediation, RunEvent.Mode.APPLY), this::describeFailures);
         assertTrue(appliedSteps().contains(step), () -> appliedSteps().toString());
-        assertFalse(workbench.homelab().hasFault(fault));
+        assertFalse(adapters.homelab().hasFault(fault));
         assertTrue(
                 appliedSteps().indexOf(step) < appliedSteps().indexOf("node2/prepare"),
                 () -> appliedSteps().toString());
@@ -114,7 +115,7 @@ class PracticeRemediationIT {
     @CsvSource({"OLD_VIP,old.vip,OLD_VIP", "CLOCK_OFF,time.skew,TIME_SYNC", "NO_MEMORY_CGROUP,os.cgroup,CGROUP"})
     void diagnosesAndRemediatesCauseOfFailure(SimulatedFault fault, String check, Remediation remediation)
             throws Exception {
-        workbench.homelab().setFault(fault, true);
+        adapters.homelab().setFault(fault, true);
         assertEquals(RunEvent.Outcome.FAILED, run(PreflightDecisions.NONE, RunEvent.Mode.APPLY));
         RunEvent.StepFailed failed = events.stream()
                 .filter(RunEvent.StepFailed.class::isInstance)
@@ -123,8 +124,7 @@ class PracticeRemediationIT {
                 .orElseThrow();
         Failure failure =
                 new Failure(failed.problem(), "join", failed.step().value().startsWith("node2/") ? "node2" : "");
-        Finding cause = workbench
-                .diagnosis()
+        Finding cause = adapters.diagnosis()
                 .inspect(spec(PreflightDecisions.NONE), List.of(failure))
                 .findCauses(failure)
                 .getFirst();
@@ -138,7 +138,7 @@ class PracticeRemediationIT {
                         PreflightDecisions.NONE.toggleRemediations(List.of(remediation.id("node2")), true),
                         RunEvent.Mode.APPLY),
                 this::describeFailures);
-        assertFalse(workbench.homelab().hasFault(fault));
+        assertFalse(adapters.homelab().hasFault(fault));
     }
 
     @Test
@@ -152,30 +152,31 @@ class PracticeRemediationIT {
 
     @Test
     void reportsNodeLostAfterRebootAndResumesWhenItReturns() throws Exception {
-        workbench.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, true);
-        workbench.homelab().setFault(SimulatedFault.NODE_DIES, true);
+        adapters.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, true);
+        adapters.homelab().setFault(SimulatedFault.NODE_DIES, true);
         PreflightDecisions withRemediation =
                 PreflightDecisions.NONE.toggleRemediations(List.of("node2/os.cgroup"), true);
         assertEquals(RunEvent.Outcome.FAILED, run(withRemediation, RunEvent.Mode.APPLY));
         assertEquals(List.of(ProblemCode.MEND_NOT_BACK), failureCodes());
         assertFalse(appliedSteps().contains("node2/prepare"), "nothing is built on it");
-        workbench.homelab().setFault(SimulatedFault.NODE_DIES, false);
+        adapters.homelab().setFault(SimulatedFault.NODE_DIES, false);
         assertEquals(RunEvent.Outcome.READY, run(withRemediation, RunEvent.Mode.APPLY), this::describeFailures);
     }
 
     @Test
     void repairDoesNotRemediateWithoutCluster() throws Exception {
-        workbench.homelab().setFault(SimulatedFault.OLD_VIP, true);
+        adapters.homelab().setFault(SimulatedFault.OLD_VIP, true);
         ClusterSpec spec = spec(PreflightDecisions.NONE.toggleRemediations(List.of("node2/old.vip"), true));
-        assertEquals(RunEvent.Outcome.FAILED, run(workbench.operations().repair(spec), RunEvent.Mode.APPLY));
+        assertEquals(
+                RunEvent.Outcome.FAILED, run(adapters.useCases().repairCluster().plan(spec), RunEvent.Mode.APPLY));
         assertEquals(List.of(ProblemCode.VIP_TAKEN), failureCodes());
         assertTrue(
-                workbench.homelab().hasFault(SimulatedFault.OLD_VIP),
+                adapters.homelab().hasFault(SimulatedFault.OLD_VIP),
                 "where no cluster stands nothing is put right either");
     }
 
     private Report inspect(PreflightDecisions decisions) throws Exception {
-        return workbench.preflight().inspect(spec(decisions));
+        return adapters.preflight().inspect(spec(decisions));
     }
 
     private static Set<String> ids(List<Finding> findings) {
@@ -183,20 +184,21 @@ class PracticeRemediationIT {
     }
 
     private ClusterSpec spec(PreflightDecisions decisions) {
-        ClusterDraft draft = workbench.initialDraft();
-        return Objects.requireNonNull(workbench
-                .check(draft.withPlatform(draft.platform().withScope("control-plane"))
-                        .withDecisions(decisions))
+        ClusterDraft draft = adapters.initialDraft();
+        return Objects.requireNonNull(ClusterDraftValidator.validate(
+                        draft.withPlatform(draft.platform().withScope("control-plane"))
+                                .withDecisions(decisions))
                 .spec());
     }
 
     private RunEvent.Outcome run(PreflightDecisions decisions, RunEvent.Mode mode) throws Exception {
-        return run(workbench.prepare(spec(decisions)), mode);
+        return run(adapters.useCases().buildCluster().plan(spec(decisions)), mode);
     }
 
-    private RunEvent.Outcome run(Workbench.PreparedPlan prepared, RunEvent.Mode mode) throws Exception {
+    private RunEvent.Outcome run(PreparedPlan prepared, RunEvent.Mode mode) throws Exception {
         events.clear();
-        return workbench
+        return adapters.useCases()
+                .runPlan()
                 .start(prepared, mode, entry -> events.add(entry.event()), line -> log.add(line.text()))
                 .await();
     }

@@ -48,11 +48,10 @@ class ReaddressedNetworkIT extends AbstractCommandTest {
                             .replace("node-ip: \"192.168.5.1", "node-ip: \"192.168.5.3")));
             shell.restartUnit(number == 4 ? K3sPaths.AGENT_UNIT : K3sPaths.SERVER_UNIT);
         }
-        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
-        ClusterDraft draft = workbench.planFiles().read(Path.of(plan)).draft();
+        adapters.homelab().clock().sleep(Duration.ofSeconds(60));
+        ClusterDraft draft = adapters.planFiles().read(Path.of(plan)).draft();
         ClusterDraft.Network old = draft.network();
-        workbench
-                .planFiles()
+        adapters.planFiles()
                 .write(
                         draft.withNetwork(new ClusterDraft.Network(
                                 old.subnet(),
@@ -79,15 +78,14 @@ class ReaddressedNetworkIT extends AbstractCommandTest {
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
-        KubernetesApi api = workbench
-                .homelab()
+        KubernetesApi api = adapters.homelab()
                 .apis()
-                .open("192.168.5.199", workbench.kubeconfigs().load(workbench.kubeconfig("practice")));
+                .open("192.168.5.199", adapters.kubeconfigs().load(adapters.kubeconfig("practice")));
         assertEquals(3, api.nodes().stream().filter(KubernetesNode::isEtcdVoter).count());
     }
 
     private NodeClient shell(int number) throws Exception {
         return new NodeClient(
-                node(number).name(), workbench.hosts().connect(node(number).access()));
+                node(number).name(), adapters.hosts().connect(node(number).access()));
     }
 }

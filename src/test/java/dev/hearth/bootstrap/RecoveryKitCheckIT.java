@@ -4,8 +4,10 @@ package dev.hearth.bootstrap;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.SecretRetentionPolicy;
 import dev.hearth.domain.secret.Secret;
@@ -13,7 +15,6 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.sealing.SealingKeyFixtures;
-import dev.hearth.ui.Workbench;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,14 +31,14 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
     @Test
     void comparesRecoveryKitWithCluster() throws Exception {
         build(3, "platform");
-        Path kit = Path.of(workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        Path kit = Path.of(ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec()
                 .platform()
                 .recovery()
                 .file());
         Secret passphrase =
-                workbench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
+                adapters.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
         assertTrue(out.toString().contains("1/1 sealing keys open a test value"), this::output);
 
@@ -45,18 +46,18 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
         assertTrue(out.toString().contains("\"mode\":\"dry-run\""), "it goes on beside a run");
 
         Map<String, Secret> files =
-                workbench.recoveryKits().readFiles(kit, passphrase).orElseThrow();
+                adapters.recoveryKits().readFiles(kit, passphrase).orElseThrow();
         Map<String, Secret> older = new TreeMap<>(files);
         older.remove("sealing-keys.yaml");
-        workbench.recoveryKits().write(folder.resolve("older.age"), passphrase, older);
+        adapters.recoveryKits().write(folder.resolve("older.age"), passphrase, older);
         assertEquals(
                 ExitCodes.CHANGES,
                 run("kit", "check", folder.resolve("older.age").toString(), plan),
                 this::output);
         assertTrue(err.toString().contains("sealing keys 0/1"), err::toString);
 
-        Path draft = Files.copy(
-                Path.of(plan), workbench.clusters().folder("practice").resolve("draft.yaml"));
+        Path draft =
+                Files.copy(Path.of(plan), adapters.clusters().folder("practice").resolve("draft.yaml"));
         String currentPlan = Files.readString(draft);
         Map<String, Integer> plans = Map.of(
                 currentPlan + "accepted: [node1/res.mem]\n",
@@ -68,7 +69,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
         for (Map.Entry<String, Integer> each : plans.entrySet()) {
             older.putAll(files);
             older.put("plan.yaml", Secret.of(each.getKey()));
-            workbench.recoveryKits().write(folder.resolve("older.age"), passphrase, older);
+            adapters.recoveryKits().write(folder.resolve("older.age"), passphrase, older);
             assertEquals(
                     each.getValue(),
                     run("kit", "check", folder.resolve("older.age").toString(), plan),
@@ -79,14 +80,14 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
 
         Map<String, Secret> otherClusterFiles = new TreeMap<>(files);
         otherClusterFiles.put("server-token", Secret.of("K10" + "ab".repeat(32) + "::server:x"));
-        workbench.recoveryKits().write(folder.resolve("others.age"), passphrase, otherClusterFiles);
+        adapters.recoveryKits().write(folder.resolve("others.age"), passphrase, otherClusterFiles);
         assertEquals(
                 ExitCodes.FAILED,
                 run("kit", "check", folder.resolve("others.age").toString(), plan),
                 this::output);
         assertTrue(err.toString().contains("belongs to another cluster"), err::toString);
 
-        workbench.recoveryKits().write(folder.resolve("locked.age"), Secret.of("another"), files);
+        adapters.recoveryKits().write(folder.resolve("locked.age"), Secret.of("another"), files);
         assertEquals(
                 ExitCodes.FAILED,
                 run("kit", "check", folder.resolve("locked.age").toString(), plan),
@@ -95,27 +96,28 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
         assertEquals(
                 ExitCodes.FAILED, run("kit", "check", folder.resolve("none.age").toString(), plan), this::output);
 
-        workbench.secrets().put(SecretRef.checkPassphrase(), Secret.of("another"));
-        ClusterSpec spec = Objects.requireNonNull(workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        adapters.secrets().put(SecretRef.checkPassphrase(), Secret.of("another"));
+        ClusterSpec spec = Objects.requireNonNull(ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec());
-        Workbench.PreparedPlan check = workbench
-                .operations()
-                .verifyRecoveryKit(spec, folder.resolve("locked.age"), SecretRef.checkPassphrase());
+        PreparedPlan check = adapters.useCases()
+                .checkRecoveryKit()
+                .plan(spec, folder.resolve("locked.age"), SecretRef.checkPassphrase());
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(check, check.operation().mode(), entry -> {}, line -> {})
                         .await(),
                 "the window hands over what was typed for this check alone");
 
-        workbench.homelab().setPower("node3", false);
+        adapters.homelab().setPower("node3", false);
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
-        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
+        adapters.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
         assertEquals(ExitCodes.FINDINGS, run("kit", "check", kit.toString(), plan), this::output);
-        workbench.secrets().put(SecretRef.recoveryPassphrase(), passphrase);
+        adapters.secrets().put(SecretRef.recoveryPassphrase(), passphrase);
         for (String server : List.of("node1", "node2")) {
-            workbench.homelab().setPower(server, false);
+            adapters.homelab().setPower(server, false);
         }
         assertEquals(ExitCodes.FINDINGS, run("kit", "check", kit.toString(), plan), this::output);
     }
@@ -123,20 +125,19 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
     @Test
     void newSealingKeyRewritesKitAndMakesOldCopyStale() throws Exception {
         build(3, "platform");
-        Path kit = Path.of(workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        Path kit = Path.of(ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec()
                 .platform()
                 .recovery()
                 .file());
         Secret passphrase =
-                workbench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
-        workbench
-                .recoveryKits()
+                adapters.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
+        adapters.recoveryKits()
                 .write(
                         folder.resolve("copy.age"),
                         passphrase,
-                        workbench.recoveryKits().readFiles(kit, passphrase).orElseThrow());
+                        adapters.recoveryKits().readFiles(kit, passphrase).orElseThrow());
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--new-sealing-key", "--dry-run"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan, "--new-sealing-key"), this::output);
         assertTrue(
@@ -161,18 +162,17 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
     void requiresKitPassphraseBeforeAddingNodes() throws Exception {
         build(2, "platform");
         String before = Files.readString(Path.of(plan));
-        ClusterDraft three = workbench
-                .initialDraft()
-                .withNodes(workbench.initialDraft().nodes().subList(0, 3));
-        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
+        ClusterDraft three = adapters.initialDraft()
+                .withNodes(adapters.initialDraft().nodes().subList(0, 3));
+        adapters.secrets().put(SecretRef.recoveryPassphrase(), Secret.of(""));
         assertEquals(
                 ExitCodes.FINDINGS,
                 run("add-node", plan, "--name", "node3", "--host", "192.168.5.13", "--accept-new-host-keys"),
                 this::output);
         assertTrue(err.toString().contains("Recovery kit passphrase required"), this::output);
         assertEquals(before, Files.readString(Path.of(plan)));
-        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
-        workbench.planFiles().write(three, Path.of(plan));
+        adapters.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
+        adapters.planFiles().write(three, Path.of(plan));
         assertEquals(ExitCodes.FINDINGS, run("apply", plan), this::output);
         assertTrue(err.toString().contains("Incorrect passphrase for the recovery kit"), this::output);
         assertEquals(List.of("node1", "node2"), nodeNames());
@@ -182,17 +182,20 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
     @Test
     void refusesChangesWhenKitCannotBeRewritten() throws Exception {
         build(2, "platform");
-        ClusterDraft built = workbench.planFiles().read(Path.of(plan)).draft();
-        Path kit = Path.of(workbench.check(built).spec().platform().recovery().file());
+        ClusterDraft built = adapters.planFiles().read(Path.of(plan)).draft();
+        Path kit = Path.of(ClusterDraftValidator.validate(built)
+                .spec()
+                .platform()
+                .recovery()
+                .file());
         Secret passphrase =
-                workbench.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
-        workbench.keychain().store("practice", SecretRetentionPolicy.selectForStorage(Map.of(), built));
-        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
+                adapters.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
+        adapters.keychain().store("practice", SecretRetentionPolicy.selectForStorage(Map.of(), built));
+        adapters.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("another"));
         assertEquals(ExitCodes.FINDINGS, run("apply", plan), "nothing is to be done, and it would be kept");
         assertEquals(Optional.empty(), storedPassphrase());
 
-        workbench
-                .planFiles()
+        adapters.planFiles()
                 .write(
                         built.withAdvanced(built.advanced()
                                 .withRegistries(
@@ -202,27 +205,27 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
             assertEquals(ExitCodes.FINDINGS, run(command, plan), this::output);
             assertTrue(err.toString().contains("Incorrect passphrase for the recovery kit"), this::output);
         }
-        workbench.secrets().put(SecretRef.recoveryPassphrase(), passphrase);
+        adapters.secrets().put(SecretRef.recoveryPassphrase(), passphrase);
         Map<String, Secret> files =
-                workbench.recoveryKits().readFiles(kit, passphrase).orElseThrow();
+                adapters.recoveryKits().readFiles(kit, passphrase).orElseThrow();
         Map<String, Secret> otherClusterFiles = new TreeMap<>(files);
         otherClusterFiles.put("server-token", Secret.of("K10" + "ab".repeat(32) + "::server:x"));
         otherClusterFiles.put(
                 "sealing-keys.yaml",
                 Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
-        workbench.recoveryKits().write(kit, passphrase, otherClusterFiles);
+        adapters.recoveryKits().write(kit, passphrase, otherClusterFiles);
         assertEquals(ExitCodes.FINDINGS, run("apply", plan), this::output);
         assertTrue(err.toString().contains("belongs to another cluster"), this::output);
-        assertEquals(built, workbench.clusters().load("practice"));
+        assertEquals(built, adapters.clusters().load("practice"));
 
-        workbench.recoveryKits().write(kit, passphrase, files);
+        adapters.recoveryKits().write(kit, passphrase, files);
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertEquals(Optional.of(passphrase), storedPassphrase());
     }
 
     private Optional<Secret> storedPassphrase() throws Exception {
         return Optional.ofNullable(
-                workbench.keychain().read("practice").orElseThrow().get(SecretRef.recoveryPassphrase()));
+                adapters.keychain().read("practice").orElseThrow().get(SecretRef.recoveryPassphrase()));
     }
 
     @Test

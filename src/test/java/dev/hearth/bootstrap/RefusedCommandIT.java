@@ -25,9 +25,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the machine-readable output of commands that are refused before any change. */
 class RefusedCommandIT extends AbstractCommandTest {
     private void writePlan(int nodes) throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        workbench
-                .planFiles()
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles()
                 .write(
                         draft.withNodes(draft.nodes().subList(0, nodes))
                                 .withPlatform(draft.platform().withScope("control-plane")),
@@ -59,7 +58,7 @@ class RefusedCommandIT extends AbstractCommandTest {
         assertEquals(List.of("node-not-in-plan"), blockingProblemCodes());
         assertEquals(ExitCodes.USAGE, run("status", plan + ".none", "--json"), this::output);
         assertEquals(List.of("plan-file-unreadable"), blockingProblemCodes());
-        workbench.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
+        adapters.homelab().setFault(SimulatedFault.VIP_TAKEN, true);
         assertEquals(ExitCodes.FINDINGS, run("apply", plan, "--json"), this::output);
         assertTrue(output().contains("\"code\":\"preflight-vip-taken\""), this::output);
     }
@@ -84,7 +83,7 @@ class RefusedCommandIT extends AbstractCommandTest {
         ByteArrayOutputStream captured = new ByteArrayOutputStream();
         System.setOut(new PrintStream(captured, true));
         try {
-            Terminal.forCurrentProcess("status", plan, "--json")
+            Terminal.forCurrentProcess(new JacksonJsonFormat(), "status", plan, "--json")
                     .printProblem(Problem.blocking(
                             ProblemCode.HEARTH_FAULT, Map.of("fault", "1a2b", "found", "x", "path", "fault.txt")));
         } finally {

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Timeout;
 class RemediationCommandIT extends AbstractCommandTest {
     @Test
     void offersRemediationAndAppliesItWhenPlanRequestsIt() throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        workbench.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
-        workbench.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
+        adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
         assertEquals(ExitCodes.FINDINGS, run("apply", plan, "--accept-new-host-keys"), this::output);
         assertTrue(output().contains("add \"node2/net.fw\" to \"mend\" in the plan file"), this::output);
         assertTrue(
@@ -69,14 +69,14 @@ class RemediationCommandIT extends AbstractCommandTest {
 
     @Test
     void printsLikelyCauseAfterFailure() throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        workbench.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
-        beforeRun = () -> workbench.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
+        beforeRun = () -> adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, true);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--accept-new-host-keys"), this::output);
         assertTrue(out.toString().contains("Most likely cause of node2/join-server:"), this::output);
         assertTrue(out.toString().contains("add \"node2/time.sync\" to \"mend\" in the plan file"), this::output);
 
-        workbench.homelab().setFault(SimulatedFault.CLOCK_OFF, false);
+        adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, false);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--json"), this::output);
         String last = out.toString().lines().reduce((one, next) -> next).orElseThrow();
         assertTrue(
@@ -84,7 +84,7 @@ class RemediationCommandIT extends AbstractCommandTest {
                         "\"event\":\"likely-causes\",\"steps\":[\"node2/join-server\"],\"causes\":[{\"id\":\"node2/time.skew\""),
                 this::output);
 
-        workbench.homelab().setFault(SimulatedFault.CLOCK_OFF, false);
+        adapters.homelab().setFault(SimulatedFault.CLOCK_OFF, false);
         assertEquals(ExitCodes.FAILED, run("apply", plan, "--json", "--no-diagnosis"), this::output);
         assertFalse(out.toString().contains("likely-causes"), this::output);
     }

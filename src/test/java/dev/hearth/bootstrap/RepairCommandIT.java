@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.secret.Secret;
@@ -47,7 +48,7 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void restartsSingleServerWithDowntimeNoticeAndItsAgent() throws Exception {
         List<ClusterDraft.Node> nodes =
-                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+                new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
         for (String host : List.of("192.168.5.11", "192.168.5.14")) {
@@ -55,7 +56,7 @@ class RepairCommandIT extends AbstractCommandTest {
             String correctConfig = shell.readFile(K3sPaths.CONFIG).orElseThrow();
             shell.writeFile(K3sPaths.CONFIG, "0600", Secret.of(correctConfig.replace("eth0", "eth1")));
             shell.restartUnit(host.endsWith("11") ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT);
-            workbench.homelab().clock().sleep(Duration.ofSeconds(40));
+            adapters.homelab().clock().sleep(Duration.ofSeconds(40));
             shell.writeFile(K3sPaths.CONFIG, "0600", Secret.of(correctConfig));
         }
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
@@ -76,7 +77,7 @@ class RepairCommandIT extends AbstractCommandTest {
                 "0600",
                 RegistriesFile.render(new TreeMap<>(Map.of("ghcr.io", List.of("http://192.168.5.9:5000")))));
         shell.restartUnit(K3sPaths.SERVER_UNIT);
-        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+        adapters.homelab().clock().sleep(Duration.ofSeconds(60));
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertFalse(shell.readFile(K3sPaths.REGISTRIES).orElseThrow().contains("ghcr.io"));
         assertTrue(
@@ -91,7 +92,7 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void reportsAndRenewsExpiredCertificates() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().clock().sleep(Duration.ofDays(366));
+        adapters.homelab().clock().sleep(Duration.ofDays(366));
         run("status", plan);
         assertTrue(err.toString().contains("The k3s certificates have expired"), this::output);
         for (String command : List.of("upgrade", "snapshot take", "drill")) {
@@ -111,9 +112,9 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void reportsAndRenewsExpiringCertificates() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().clock().sleep(Duration.ofDays(300));
+        adapters.homelab().clock().sleep(Duration.ofDays(300));
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
-        workbench.homelab().clock().sleep(Duration.ofDays(6));
+        adapters.homelab().clock().sleep(Duration.ofDays(6));
         assertEquals(ExitCodes.DEGRADED, run("status", plan), this::output);
         assertTrue(
                 out.toString().contains("the k3s certificates expire on 2027-11-2")
@@ -131,9 +132,9 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void startsStoppedServerBeforeRenewingExpiringCertificates() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().clock().sleep(Duration.ofDays(300));
+        adapters.homelab().clock().sleep(Duration.ofDays(300));
         shell("192.168.5.13").runChecked(EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
-        workbench.homelab().clock().sleep(Duration.ofMinutes(2));
+        adapters.homelab().clock().sleep(Duration.ofMinutes(2));
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertTrue(out.toString().contains("Repaired: node1/reload (certificates end "), this::output);
@@ -142,8 +143,8 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void renewsExpiredCertificatesWhileServerIsOffline() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().setPower("node1", false);
-        workbench.homelab().clock().sleep(Duration.ofDays(366));
+        adapters.homelab().setPower("node1", false);
+        adapters.homelab().clock().sleep(Duration.ofDays(366));
         Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node1/ssh]\n");
         run("repair", plan);
         String repaired = output();
@@ -153,8 +154,8 @@ class RepairCommandIT extends AbstractCommandTest {
 
     @Test
     void neverCreatesCluster() throws Exception {
-        ClusterDraft draft = workbench.initialDraft();
-        workbench.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
+        ClusterDraft draft = adapters.initialDraft();
+        adapters.planFiles().write(draft.withPlatform(draft.platform().withScope("control-plane")), Path.of(plan));
         assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), this::output);
         assertEquals(ExitCodes.FINDINGS, run("repair", plan, "--dry-run"), this::output);
         assertTrue(err.toString().contains("There is no cluster to repair"), err::toString);
@@ -166,9 +167,9 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void replacesDeadServerWithReinstalledNode() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().setPower("node2", false);
-        workbench.homelab().reinstall("node2");
-        workbench.homelab().setPower("node2", true);
+        adapters.homelab().setPower("node2", false);
+        adapters.homelab().reinstall("node2");
+        adapters.homelab().setPower("node2", true);
         awaitSsh("192.168.5.12");
         assertEquals(
                 ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), "whatever it shows is not its key");
@@ -194,11 +195,11 @@ class RepairCommandIT extends AbstractCommandTest {
                         "apiVersion: v1\nkind: PersistentVolume\nmetadata: {name: pvc-1}\nspec: {capacity: {storage: 5Gi}, claimRef: {namespace: apps, name: data}, "
                                 + "nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: kubernetes.io/hostname, operator: In, values: [node2]}]}]}}}\n")
                 .getFirst()));
-        workbench.homelab().setPower("node2", false);
-        workbench.homelab().replaceDataDisk("node2");
-        workbench.homelab().setPower("node2", true);
+        adapters.homelab().setPower("node2", false);
+        adapters.homelab().replaceDataDisk("node2");
+        adapters.homelab().setPower("node2", true);
         awaitSsh("192.168.5.12");
-        workbench.homelab().clock().sleep(Duration.ofSeconds(30));
+        adapters.homelab().clock().sleep(Duration.ofSeconds(30));
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
         assertTrue(out.toString().contains("for good: PersistentVolume apps/data 5Gi"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
@@ -221,11 +222,11 @@ class RepairCommandIT extends AbstractCommandTest {
     void replacementJoinsWithRunningMinorVersion() throws Exception {
         build(3, "control-plane");
         installVersionOnAllNodes("v1.35.9+k3s1");
-        workbench.homelab().setPower("node2", false);
-        workbench.homelab().reinstall("node2");
-        workbench.homelab().setPower("node2", true);
+        adapters.homelab().setPower("node2", false);
+        adapters.homelab().reinstall("node2");
+        adapters.homelab().setPower("node2", true);
         awaitSsh("192.168.5.12");
-        workbench.homelab().clock().sleep(Duration.ofSeconds(70));
+        adapters.homelab().clock().sleep(Duration.ofSeconds(70));
         assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", hostKeyOption(2)), this::output);
         assertEquals(
                 3,
@@ -245,18 +246,18 @@ class RepairCommandIT extends AbstractCommandTest {
                 shell.restartUnit(K3sPaths.SERVER_UNIT);
             }
         }
-        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+        adapters.homelab().clock().sleep(Duration.ofSeconds(60));
     }
 
     @Test
     void replacesReinstalledAgent() throws Exception {
         List<ClusterDraft.Node> nodes =
-                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+                new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
-        workbench.homelab().setPower("node4", false);
-        workbench.homelab().reinstall("node4");
-        workbench.homelab().setPower("node4", true);
+        adapters.homelab().setPower("node4", false);
+        adapters.homelab().reinstall("node4");
+        adapters.homelab().setPower("node4", true);
         awaitSsh("192.168.5.14");
         assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", hostKeyOption(2)), this::output);
         assertTrue(out.toString().contains("Repaired: node4/replace"), this::output);
@@ -265,7 +266,7 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void reregistersAgentWhoseNodeWasDeleted() throws Exception {
         List<ClusterDraft.Node> nodes =
-                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+                new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         nodes.add(new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
         api().objects().delete(new dev.hearth.domain.kubernetes.ObjectRef("v1", "Node", "", "node4"));
@@ -277,25 +278,26 @@ class RepairCommandIT extends AbstractCommandTest {
     @Test
     void doesNotReplaceNodeThatIsOnlyOffline() throws Exception {
         build(3, "control-plane");
-        workbench.homelab().setPower("node2", false);
-        workbench.homelab().clock().sleep(Duration.ofSeconds(70));
+        adapters.homelab().setPower("node2", false);
+        adapters.homelab().clock().sleep(Duration.ofSeconds(70));
         assertFalse(run("repair", plan) == ExitCodes.OK, this::output);
         assertEquals(List.of("node1", "node2", "node3"), nodeNames());
-        workbench.homelab().setPower("node2", true);
+        adapters.homelab().setPower("node2", true);
         awaitSsh("192.168.5.12");
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertFalse(out.toString().contains("node2/replace ("), this::output);
     }
 
     private NodeClient shell(String host) throws Exception {
-        NodeSpec node = workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
-                .spec()
-                .nodes()
-                .stream()
-                .filter(each -> each.access().host().equals(host))
-                .findFirst()
-                .orElseThrow();
-        return new NodeClient(node.name(), workbench.hosts().connect(node.access()));
+        NodeSpec node =
+                ClusterDraftValidator.validate(
+                                adapters.planFiles().read(Path.of(plan)).draft())
+                        .spec()
+                        .nodes()
+                        .stream()
+                        .filter(each -> each.access().host().equals(host))
+                        .findFirst()
+                        .orElseThrow();
+        return new NodeClient(node.name(), adapters.hosts().connect(node.access()));
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -16,7 +17,10 @@ class RootCaLookupIT extends AbstractCommandTest {
     @Test
     void readsRootCaCertificateFromCluster() throws Exception {
         build(1, "platform");
-        assertTrue(workbench.operations().rootCaCertificate(spec()).startsWith("-----BEGIN CERTIFICATE-----\n"));
+        assertTrue(adapters.useCases()
+                .accessCluster()
+                .rootCaCertificate(spec())
+                .startsWith("-----BEGIN CERTIFICATE-----\n"));
     }
 
     @Test
@@ -26,14 +30,14 @@ class RootCaLookupIT extends AbstractCommandTest {
                 ProblemCode.AUTHORITY_ABSENT,
                 assertThrows(
                                 ProblemException.class,
-                                () -> workbench.operations().rootCaCertificate(spec()))
+                                () -> adapters.useCases().accessCluster().rootCaCertificate(spec()))
                         .problem()
                         .code());
     }
 
     private ClusterSpec spec() throws Exception {
-        return Objects.requireNonNull(workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        return Objects.requireNonNull(ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec());
     }
 }

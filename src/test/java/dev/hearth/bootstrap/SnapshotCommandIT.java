@@ -5,7 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.Adapters;
+import dev.hearth.application.run.ExclusiveNodeAccess;
+import dev.hearth.application.run.NodeAccess;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.SshAccess;
@@ -19,7 +24,6 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunLimits;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeClient;
-import dev.hearth.ui.Workbench;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +49,7 @@ class SnapshotCommandIT extends AbstractCommandTest {
                         .lines()
                         .anyMatch(line -> line.matches("hearth-\\d{8}-\\d{6}-node1-\\d+ +node1 +6\\.4 MB .* Hearth")),
                 this::output);
-        workbench.homelab().setPower("node3", false);
+        adapters.homelab().setPower("node3", false);
         assertEquals(ExitCodes.FAILED, run("snapshot", "list", plan, "--json"), this::output);
         assertTrue(
                 out.toString().matches("(?s)\\{\"at\":\"[^\"]+\",\"event\":\"snapshot\",\"node\":\"node1\".*")
@@ -136,14 +140,15 @@ class SnapshotCommandIT extends AbstractCommandTest {
     }
 
     private void interruptDuringMarkerCleanup(String name) throws Exception {
-        var planFactory = new WorkbenchPlanFactory(
-                workbench,
-                new DisconnectingRemoteHosts(workbench.hosts(), "forget-restore"),
-                workbench.homelab().apis(),
-                dev.hearth.support.VerificationCache.inMemory());
+        Adapters disconnecting = new ForwardingAdapters(adapters) {
+            @Override
+            public NodeAccess nodeAccess() {
+                return new ExclusiveNodeAccess(new DisconnectingRemoteHosts(hosts(), "forget-restore"));
+            }
+        };
         assertEquals(
                 RunEvent.Outcome.FAILED,
-                startRestore(new WorkbenchOperations(planFactory).restore(spec(), name), entry -> {})
+                startRestore(disconnecting.useCases().manageSnapshots().planRestore(spec(), name), entry -> {})
                         .await());
         assertTrue(shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty()
                 && shell(1).readFile(K3sPaths.RESTORE_MARKER).isPresent()
@@ -157,10 +162,10 @@ class SnapshotCommandIT extends AbstractCommandTest {
         String other = takeSecondSnapshot(name);
         markCluster();
         RunHandle run = startRestoreAndAwaitReset(name);
-        workbench.homelab().setPower("node1", false);
+        adapters.homelab().setPower("node1", false);
         run.cancel(RunEvent.CancelMode.NOW);
         run.await();
-        workbench.homelab().setPower("node1", true);
+        adapters.homelab().setPower("node1", true);
         awaitSsh("192.168.5.11");
         for (String command : List.of("apply", "repair")) {
             assertFalse(run(command, plan) == ExitCodes.OK, this::output);
@@ -242,16 +247,16 @@ class SnapshotCommandIT extends AbstractCommandTest {
     void restoresSurvivorAfterDeadServerIsRemovedFromPlan() throws Exception {
         build(2, "control-plane");
         String name = takeSnapshot();
-        workbench.homelab().setPower("node2", false);
-        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        adapters.homelab().setPower("node2", false);
+        adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
         assertEquals(
                 ExitCodes.FINDINGS,
                 run("snapshot", "restore", plan, name, "--confirm", "practice", "--json"),
                 this::output);
         assertTrue(output().contains("snapshot-servers-away"), this::output);
         assertTrue(shell(0).unitState(K3sPaths.SERVER_UNIT).isStarted(), "nothing was stopped");
-        var draft = workbench.planFiles().read(Path.of(plan)).draft();
-        workbench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
+        var draft = adapters.planFiles().read(Path.of(plan)).draft();
+        adapters.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertEquals(List.of("node1"), nodeNames());
     }
@@ -261,8 +266,8 @@ class SnapshotCommandIT extends AbstractCommandTest {
     void reportsUnplannedServersBeforeStoppingAny() throws Exception {
         build(3, "control-plane");
         String name = takeSnapshot();
-        var draft = workbench.planFiles().read(Path.of(plan)).draft();
-        workbench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
+        var draft = adapters.planFiles().read(Path.of(plan)).draft();
+        adapters.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
         assertRefusedForUnplannedServers(name);
         shell(0).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.SERVER_UNIT));
         assertRefusedForUnplannedServers(name);
@@ -282,10 +287,10 @@ class SnapshotCommandIT extends AbstractCommandTest {
         markCluster();
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
         assertTrue(out.toString().contains("No snapshot"), this::output);
-        workbench.homelab().setPower("node2", false);
-        workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
-        var draft = workbench.planFiles().read(Path.of(plan)).draft();
-        workbench.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
+        adapters.homelab().setPower("node2", false);
+        adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(60));
+        var draft = adapters.planFiles().read(Path.of(plan)).draft();
+        adapters.planFiles().write(draft.withNodes(draft.nodes().subList(0, 1)), Path.of(plan));
         assertEquals(ExitCodes.OK, run("snapshot", "list", plan), this::output);
         assertTrue(
                 out.toString().lines().anyMatch(line -> line.matches("now@node1 +node1 .* current state")),
@@ -320,10 +325,10 @@ class SnapshotCommandIT extends AbstractCommandTest {
                 this::output);
         assertEquals(ExitCodes.OK, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertEquals(List.of("node1", "node4"), nodeNames());
-        workbench.homelab().setPower("node4", false);
+        adapters.homelab().setPower("node4", false);
         assertEquals(ExitCodes.FAILED, run("snapshot", "restore", plan, name, "--confirm", "practice"), this::output);
         assertTrue(shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty(), "apply may start what it will");
-        workbench.homelab().setPower("node4", true);
+        adapters.homelab().setPower("node4", true);
         awaitSsh("192.168.5.14");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertEquals(List.of("node1", "node4"), nodeNames());
@@ -361,11 +366,11 @@ class SnapshotCommandIT extends AbstractCommandTest {
     }
 
     private RunHandle startRestore(String name, java.util.function.Consumer<JournalEntry> listener) throws Exception {
-        return startRestore(workbench.operations().restore(spec(), name), listener);
+        return startRestore(adapters.useCases().manageSnapshots().planRestore(spec(), name), listener);
     }
 
-    private RunHandle startRestore(Workbench.PreparedPlan restore, java.util.function.Consumer<JournalEntry> listener) {
-        return new Engine(workbench.homelab().clock(), RunLimits.defaults())
+    private RunHandle startRestore(PreparedPlan restore, java.util.function.Consumer<JournalEntry> listener) {
+        return new Engine(adapters.homelab().clock(), RunLimits.defaults())
                 .start(restore.plan(), RunEvent.Mode.APPLY, new InMemoryJournal(), listener::accept, line -> {});
     }
 
@@ -394,26 +399,31 @@ class SnapshotCommandIT extends AbstractCommandTest {
 
     /** Reinstalls a node, as after a disk failure. */
     private void reinstall(String node, String address) throws Exception {
-        workbench.homelab().setPower(node, false);
-        workbench.homelab().reinstall(node);
-        workbench.homelab().setPower(node, true);
+        adapters.homelab().setPower(node, false);
+        adapters.homelab().reinstall(node);
+        adapters.homelab().setPower(node, true);
         awaitSsh(address);
         SshAccess access = spec().nodes().stream()
                 .filter(each -> each.name().equals(node))
                 .findFirst()
                 .orElseThrow()
                 .access();
-        workbench.hosts().pin(access, workbench.hosts().fetchHostKey(access));
+        adapters.hosts().pin(access, adapters.hosts().fetchHostKey(access));
     }
 
     private String takeSnapshot() throws Exception {
         assertEquals(ExitCodes.OK, run("snapshot", "take", plan), this::output);
-        return workbench.operations().snapshots(spec()).all().getFirst().name();
+        return adapters.useCases()
+                .manageSnapshots()
+                .list(spec())
+                .all()
+                .getFirst()
+                .name();
     }
 
     private String takeSecondSnapshot(String name) throws Exception {
         run("snapshot", "take", plan);
-        return workbench.operations().snapshots(spec()).all().stream()
+        return adapters.useCases().manageSnapshots().list(spec()).all().stream()
                 .map(EtcdSnapshot::name)
                 .filter(each -> !each.equals(name))
                 .findFirst()
@@ -424,23 +434,22 @@ class SnapshotCommandIT extends AbstractCommandTest {
     private RunHandle startRestoreAndAwaitReset(String name) throws Exception {
         RunHandle run = startRestore(name, entry -> {});
         while (shell(0).readFile(K3sPaths.RESTORE_MARKER).isEmpty()) {
-            workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(1));
+            adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(1));
         }
         return run;
     }
 
     private String takeSnapshotOnNode2() throws Exception {
-        workbench.homelab().setPower("node1", false);
-        while (workbench
-                .network()
+        adapters.homelab().setPower("node1", false);
+        while (adapters.network()
                 .pingApi(dev.hearth.domain.network.Ipv4.of("192.168.5.200"), java.time.Duration.ofSeconds(1))
                 .isEmpty()) {
-            workbench.homelab().clock().sleep(java.time.Duration.ofSeconds(1));
+            adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(1));
         }
         run("snapshot", "take", plan);
-        workbench.homelab().setPower("node1", true);
+        adapters.homelab().setPower("node1", true);
         awaitSsh("192.168.5.11");
-        return workbench.operations().snapshots(spec()).all().stream()
+        return adapters.useCases().manageSnapshots().list(spec()).all().stream()
                 .filter(each -> each.node().equals("node2"))
                 .findFirst()
                 .orElseThrow()
@@ -461,8 +470,8 @@ class SnapshotCommandIT extends AbstractCommandTest {
     }
 
     private ClusterSpec spec() throws Exception {
-        return workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        return ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec();
     }
 
@@ -470,6 +479,6 @@ class SnapshotCommandIT extends AbstractCommandTest {
         List<dev.hearth.domain.cluster.NodeSpec> servers = spec().servers();
         return new NodeClient(
                 servers.get(server).name(),
-                workbench.hosts().connect(servers.get(server).access()));
+                adapters.hosts().connect(servers.get(server).access()));
     }
 }

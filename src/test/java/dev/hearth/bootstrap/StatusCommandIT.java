@@ -19,30 +19,29 @@ class StatusCommandIT extends AbstractCommandTest {
     @Test
     void reportsHealthyDegradedOrBrokenWithoutSsh() throws Exception {
         build(3, "platform");
-        workbench.homelab().setFault(SimulatedFault.WRONG_SUDO_PASSWORD, true);
+        adapters.homelab().setFault(SimulatedFault.WRONG_SUDO_PASSWORD, true);
         assertNotEquals(ExitCodes.OK, run("status", plan, "--steps"), "whoever asks a machine is refused");
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertTrue(out.toString().contains("etcd: 3 of 3 members healthy; tolerates 1 failure."), this::output);
         assertTrue(
                 out.toString().endsWith("Healthy: all health checks passed." + System.lineSeparator()), this::output);
-        workbench.homelab().setPower("node3", false);
+        adapters.homelab().setPower("node3", false);
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--json"), this::output);
         assertTrue(out.toString().contains("\"level\":\"degraded\""), this::output);
         assertEquals(
                 ClusterHealth.Level.DEGRADED,
-                workbench
-                        .clusters()
+                adapters.clusters()
                         .list()
                         .getFirst()
                         .lastHealthCheck()
                         .orElseThrow()
                         .level(),
                 "the window's list says so, too");
-        workbench.homelab().setPower("node2", false);
+        adapters.homelab().setPower("node2", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan), this::output);
         assertEquals("", err.toString());
         assertTrue(out.toString().contains("Offline or unreachable: node2, node3."), this::output);
-        workbench.homelab().setPower("node1", false);
+        adapters.homelab().setPower("node1", false);
         assertEquals(ExitCodes.BROKEN, run("status", plan, "--json"), this::output);
         assertTrue(
                 out.toString()
@@ -54,12 +53,11 @@ class StatusCommandIT extends AbstractCommandTest {
     @Test
     void doesNotReportHealthWhenApiCannotBeQueried() throws Exception {
         build(3, "control-plane");
-        Secret kubeconfig = workbench.kubeconfigs().load(workbench.kubeconfig("practice"));
-        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
-        workbench
-                .kubeconfigs()
+        Secret kubeconfig = adapters.kubeconfigs().load(adapters.kubeconfig("practice"));
+        adapters.kubeconfigs().delete(adapters.kubeconfig("practice"));
+        adapters.kubeconfigs()
                 .merge(
-                        workbench.kubeconfig("practice"),
+                        adapters.kubeconfig("practice"),
                         "practice",
                         Secret.of(kubeconfig
                                 .revealText()

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.cli.ExitCodes;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.cluster.NodeRole;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 class UpgradeCommandIT extends AbstractCommandTest {
     @Test
     void upgradesNodesSequentiallyAfterSnapshot() throws Exception {
-        List<ClusterDraft.Node> nodes = new ArrayList<>(workbench.initialDraft().nodes());
+        List<ClusterDraft.Node> nodes = new ArrayList<>(adapters.initialDraft().nodes());
         nodes.add(1, new ClusterDraft.Node("node4", "192.168.5.14", "", "agent", "", ClusterDraft.Ssh.empty()));
         build(nodes, "control-plane");
         String planned = versions().iterator().next();
@@ -52,9 +53,9 @@ class UpgradeCommandIT extends AbstractCommandTest {
         assertEquals(List.of("node1", "node2", "node3", "node4"), done, this::output);
         assertTrue(out.toString().indexOf("cluster/snapshot") < out.toString().indexOf("node1/upgrade"), this::output);
         assertTrue(
-                workbench
-                        .operations()
-                        .snapshots(spec())
+                adapters.useCases()
+                        .manageSnapshots()
+                        .list(spec())
                         .all()
                         .getFirst()
                         .name()
@@ -63,16 +64,15 @@ class UpgradeCommandIT extends AbstractCommandTest {
 
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
-        assertEquals(1, workbench.operations().snapshots(spec()).all().size());
+        assertEquals(1, adapters.useCases().manageSnapshots().list(spec()).all().size());
         assertEquals(ExitCodes.OK, run("status", plan, "--steps"), this::output);
     }
 
     @Test
     void newerHearthChangesNothingBeforeUpgrade() throws Exception {
         build(1, "control-plane");
-        Releases old = workbench.artifacts("practice").loadReleases(DownloadSources.upstream());
-        workbench
-                .homelab()
+        Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
+        adapters.homelab()
                 .setBundledReleases(new Releases(
                         old.k3s(),
                         new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
@@ -84,7 +84,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
 
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
         assertTrue(out.toString().contains("Planned from now on: kube-vip v99.0.0."), this::output);
-        assertEquals(1, workbench.operations().snapshots(spec()).all().size());
+        assertEquals(1, adapters.useCases().manageSnapshots().list(spec()).all().size());
         assertEquals(ExitCodes.DEGRADED, run("status", plan, "--steps"), this::output);
         assertFalse(out.toString().contains("Newer versions"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
@@ -98,26 +98,25 @@ class UpgradeCommandIT extends AbstractCommandTest {
     @Test
     void rebuiltClusterUsesBundledVersions() throws Exception {
         build(1, "control-plane");
-        Releases old = workbench.artifacts("practice").loadReleases(DownloadSources.upstream());
-        workbench
-                .homelab()
+        Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
+        adapters.homelab()
                 .setBundledReleases(new Releases(
                         old.k3s(),
                         new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
                         old.components()));
-        workbench.homelab().setPower("node1", false);
-        assertEquals(old, workbench.prepare(spec()).releases(), "who is away may have it");
-        workbench.homelab().reinstall("node1");
-        workbench.homelab().setPower("node1", true);
+        adapters.homelab().setPower("node1", false);
+        assertEquals(old, adapters.useCases().buildCluster().plan(spec()).releases(), "who is away may have it");
+        adapters.homelab().reinstall("node1");
+        adapters.homelab().setPower("node1", true);
         awaitSsh("192.168.5.11");
-        workbench.hosts().pin(node(1).access(), workbench.hosts().fetchHostKey(node(1).access()));
+        adapters.hosts().pin(node(1).access(), adapters.hosts().fetchHostKey(node(1).access()));
         assertTrue(
-                workbench.operations().exportScript(spec()).contains("kube-vip v99.0.0"), "the script builds the same");
+                adapters.useCases().exportScript().render(spec()).contains("kube-vip v99.0.0"),
+                "the script builds the same");
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertEquals(
                 "v99.0.0",
-                workbench
-                        .artifacts("practice")
+                adapters.artifacts("practice")
                         .loadReleases(DownloadSources.upstream())
                         .kubeVip()
                         .version());
@@ -133,18 +132,16 @@ class UpgradeCommandIT extends AbstractCommandTest {
     @Test
     void upgradesComponentsDespiteDifferentK3sMinorVersion() throws Exception {
         build(1, "control-plane");
-        Releases old = workbench.artifacts("practice").loadReleases(DownloadSources.upstream());
+        Releases old = adapters.artifacts("practice").loadReleases(DownloadSources.upstream());
         String running = versions().iterator().next();
-        workbench
-                .homelab()
+        adapters.homelab()
                 .setBundledReleases(new Releases(
                         old.k3s().withVersion("v1.99.0+k3s1").orElseThrow(), old.kubeVip(), old.components()));
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertFalse(out.toString().contains("Newer versions"), this::output);
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
 
-        workbench
-                .homelab()
+        adapters.homelab()
                 .setBundledReleases(new Releases(
                         old.k3s().withVersion("v1.99.0+k3s1").orElseThrow(),
                         new Releases.KubeVip("v99.0.0", old.kubeVip().image().replaceAll(":.*", ":v99.0.0")),
@@ -169,7 +166,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.FINDINGS, run("upgrade", plan), this::output);
         assertTrue(err.toString().contains("Cannot downgrade k3s"), err::toString);
         installVersionOnAllNodes("v1.36.1+k3s1");
-        workbench.homelab().setPower("node3", false);
+        adapters.homelab().setPower("node3", false);
         assertFalse(run("upgrade", plan) == ExitCodes.OK, this::output);
         assertFalse(
                 out.toString().lines().anyMatch(line -> line.matches(".*/upgrade .*(Upload|Restart) .*")),
@@ -180,7 +177,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     @Test
     void recoversNodeFromEarlierUpgradeBeforeContinuing() throws Exception {
         List<ClusterDraft.Node> nodes =
-                new ArrayList<>(workbench.initialDraft().nodes().subList(0, 1));
+                new ArrayList<>(adapters.initialDraft().nodes().subList(0, 1));
         List.of("3", "4")
                 .forEach(i -> nodes.add(new ClusterDraft.Node(
                         "node" + i, "192.168.5.1" + i, "", "agent", "", ClusterDraft.Ssh.empty())));
@@ -188,7 +185,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
         shell(node(2)).runChecked(dev.hearth.node.EtcdSnapshotCommands.disableAndStop(K3sPaths.AGENT_UNIT));
         shell(node(3)).writeFile(K3sPaths.BINARY, "0755", Secret.of("k3s v1.36.1+k3s1 (amd64)\n"));
         shell(node(3)).restartUnit(K3sPaths.AGENT_UNIT);
-        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+        adapters.homelab().clock().sleep(Duration.ofSeconds(60));
         assertEquals(ExitCodes.OK, run("upgrade", plan), this::output);
         assertTrue(
                 out.toString().indexOf("node3/upgrade              Done")
@@ -198,7 +195,7 @@ class UpgradeCommandIT extends AbstractCommandTest {
     }
 
     private NodeClient shell(NodeSpec node) throws Exception {
-        return new NodeClient(node.name(), workbench.hosts().connect(node.access()));
+        return new NodeClient(node.name(), adapters.hosts().connect(node.access()));
     }
 
     /** Installs a version on every node, as if the cluster had been built with it. */
@@ -208,22 +205,21 @@ class UpgradeCommandIT extends AbstractCommandTest {
             shell.writeFile(K3sPaths.BINARY, "0755", Secret.of("k3s " + version + " (amd64)\n"));
             shell.restartUnit(node.role() == NodeRole.SERVER ? K3sPaths.SERVER_UNIT : K3sPaths.AGENT_UNIT);
         }
-        workbench.homelab().clock().sleep(Duration.ofSeconds(60));
+        adapters.homelab().clock().sleep(Duration.ofSeconds(60));
     }
 
     private Set<String> versions() throws Exception {
-        while (workbench
-                .network()
+        while (adapters.network()
                 .pingApi(Ipv4.of("192.168.5.200"), Duration.ofSeconds(1))
                 .isEmpty()) {
-            workbench.homelab().clock().sleep(Duration.ofSeconds(1));
+            adapters.homelab().clock().sleep(Duration.ofSeconds(1));
         }
         return api().nodes().stream().map(KubernetesNode::kubeletVersion).collect(Collectors.toSet());
     }
 
     private ClusterSpec spec() throws Exception {
-        return workbench
-                .check(workbench.planFiles().read(Path.of(plan)).draft())
+        return ClusterDraftValidator.validate(
+                        adapters.planFiles().read(Path.of(plan)).draft())
                 .spec();
     }
 }

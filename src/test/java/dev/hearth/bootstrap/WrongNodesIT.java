@@ -38,8 +38,7 @@ class WrongNodesIT extends AbstractCommandTest {
     @Test
     void refusesChangedHostKeyBeforeAnyChange() throws Exception {
         build(3, "control-plane");
-        workbench
-                .hosts()
+        adapters.hosts()
                 .pin(
                         node(1).access(),
                         new SshHostKey("ssh-ed25519", "AAAA", "SHA256:another", SshHostKey.Trust.UNKNOWN, List.of()));
@@ -55,8 +54,7 @@ class WrongNodesIT extends AbstractCommandTest {
     @Test
     void acceptsChangedHostKeyOnlyWithMatchingFingerprint() throws Exception {
         build(2, "control-plane");
-        workbench
-                .hosts()
+        adapters.hosts()
                 .pin(
                         node(1).access(),
                         new SshHostKey("ssh-ed25519", "AAAA", "SHA256:another", SshHostKey.Trust.UNKNOWN, List.of()));
@@ -75,7 +73,7 @@ class WrongNodesIT extends AbstractCommandTest {
         assertEquals(ExitCodes.USAGE, runWithNewConnections("repair --host-key node1"), this::output);
         assertEquals(
                 List.of("SHA256:another"),
-                workbench.hosts().fetchHostKey(node(1).access()).pinned(),
+                adapters.hosts().fetchHostKey(node(1).access()).pinned(),
                 "nothing was taken");
         assertEquals(ExitCodes.OK, runWithNewConnections("repair --host-key " + hostKeyOption(1)), this::output);
         assertTrue(
@@ -89,44 +87,42 @@ class WrongNodesIT extends AbstractCommandTest {
     @Test
     void refusesDifferentClusterWithSameName() throws Exception {
         build(3, "control-plane");
-        Path kubeconfig = workbench.kubeconfig("practice");
-        Secret otherKubeconfig = Secret.of(workbench
-                .kubeconfigs()
+        Path kubeconfig = adapters.kubeconfig("practice");
+        Secret otherKubeconfig = Secret.of(adapters.kubeconfigs()
                 .load(kubeconfig)
                 .revealText()
                 .replaceAll("certificate-authority-data: \\S+", "certificate-authority-data: b3RoZXI="));
-        workbench.kubeconfigs().delete(kubeconfig);
-        workbench.kubeconfigs().merge(kubeconfig, "practice", otherKubeconfig);
-        ClusterDraft storedPlan = workbench.clusters().load("practice");
-        workbench
-                .planFiles()
+        adapters.kubeconfigs().delete(kubeconfig);
+        adapters.kubeconfigs().merge(kubeconfig, "practice", otherKubeconfig);
+        ClusterDraft storedPlan = adapters.clusters().load("practice");
+        adapters.planFiles()
                 .write(
-                        workbench.planFiles().read(Path.of(plan)).draft().withAccepted(Set.of("node1/theirs")),
+                        adapters.planFiles().read(Path.of(plan)).draft().withAccepted(Set.of("node1/theirs")),
                         Path.of(plan));
         for (String commandLine : MUTATING_COMMANDS.subList(0, MUTATING_COMMANDS.size() - 1)) {
             assertRefused(commandLine, DIFFERENT_CLUSTER);
         }
-        assertEquals(storedPlan, workbench.clusters().load("practice"), "a plan that is refused replaces none");
+        assertEquals(storedPlan, adapters.clusters().load("practice"), "a plan that is refused replaces none");
         assertRefused(MUTATING_COMMANDS.getLast(), "Untrusted TLS certificate at 192.168.5.200");
         assertEquals(ExitCodes.DEGRADED, runWithNewConnections("status --steps"), this::output);
         assertTrue(
                 err.toString().contains(DIFFERENT_CLUSTER) && !out.toString().contains("API server unreachable"),
                 this::output);
-        assertEquals(otherKubeconfig, workbench.kubeconfigs().load(kubeconfig), "it opens the cluster that was meant");
-        workbench.kubeconfigs().delete(kubeconfig);
+        assertEquals(otherKubeconfig, adapters.kubeconfigs().load(kubeconfig), "it opens the cluster that was meant");
+        adapters.kubeconfigs().delete(kubeconfig);
         assertEquals(ExitCodes.OK, runWithNewConnections("repair"), this::output);
     }
 
     @Test
     void doesNotReconfigureServerOfOtherClusterWithSameName() throws Exception {
         build(3, "control-plane");
-        NodeClient shell = new NodeClient("node3", workbench.hosts().connect(node(3).access()));
+        NodeClient shell = new NodeClient("node3", adapters.hosts().connect(node(3).access()));
         shell.writeFile(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
         shell.writeFile(
                 K3sPaths.CONFIG,
                 "0600",
                 Secret.of(shell.readFile(K3sPaths.CONFIG).orElseThrow() + "debug: true\n"));
-        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        adapters.kubeconfigs().delete(adapters.kubeconfig("practice"));
         assertRefused("apply", "k3s is already installed on node3");
         assertEquals(ExitCodes.FAILED, runWithNewConnections("plan"), this::output);
         assertTrue(err.toString().contains("k3s on node3 does not belong to this cluster"), this::output);
@@ -137,7 +133,7 @@ class WrongNodesIT extends AbstractCommandTest {
     @Test
     void namesOnlyTheServerThatInitializedNewCluster() throws Exception {
         build(3, "control-plane");
-        new NodeClient("node1", workbench.hosts().connect(node(1).access()))
+        new NodeClient("node1", adapters.hosts().connect(node(1).access()))
                 .writeFile(K3sPaths.TOKEN, "0600", Secret.of("K10" + "ab".repeat(32) + "::server:other"));
         for (String commandLine : List.of(
                 "repair",
@@ -145,7 +141,7 @@ class WrongNodesIT extends AbstractCommandTest {
                 "remove-node node1 --confirm node1 --accept-quorum")) {
             assertRefused(commandLine, "node1 has started a separate cluster");
         }
-        workbench.kubeconfigs().delete(workbench.kubeconfig("practice"));
+        adapters.kubeconfigs().delete(adapters.kubeconfig("practice"));
         assertRefused("apply", "node1 has started a separate cluster");
         assertRefused("repair", "node1 has started a separate cluster");
         assertEquals(
@@ -167,7 +163,7 @@ class WrongNodesIT extends AbstractCommandTest {
 
     /** Runs a command like a new Hearth process, which has no open connections. */
     private int runWithNewConnections(String commandLine) {
-        workbench.hosts().close();
+        adapters.hosts().close();
         List<String> args = new ArrayList<>(List.of(commandLine.split(" ")));
         args.add(args.getFirst().equals("snapshot") ? 2 : 1, plan);
         return run(args.toArray(String[]::new));

@@ -3,8 +3,8 @@ package dev.hearth.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.application.run.ActiveRun;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.Workbench;
 import java.io.File;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ class CancelOnShutdownTest {
     }
 
     /** A run in which a step failed before Ctrl-C was pressed, so it ends as failed rather than cancelled. */
-    static final class FailingRun implements Workbench.ActiveRun {
+    static final class FailingRun implements ActiveRun {
         private final CountDownLatch cancelled = new CountDownLatch(1);
         private final CountDownLatch printed = new CountDownLatch(1);
 

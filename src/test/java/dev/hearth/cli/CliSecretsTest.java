@@ -3,11 +3,17 @@ package dev.hearth.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.adapter.storage.InMemorySecretStore;
+import dev.hearth.adapter.storage.SecretsFile;
+import dev.hearth.bootstrap.JacksonJsonFormat;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.SecretRetentionPolicy;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.port.Keychain;
+import dev.hearth.port.SecretStore;
+import dev.hearth.ui.testing.FakeKeychain;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.Map;
 import java.util.Optional;
@@ -15,39 +21,38 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CliSecretsTest {
+    private final Keychain keychain = new FakeKeychain();
+    private final SecretStore store = new InMemorySecretStore();
+    private final CliSecrets secrets =
+            new CliSecrets(store, SecretsFile::read, keychain, Terminal.forCurrentProcess(new JacksonJsonFormat()));
+
     @Test
     void usesStoredGitTokenOnlyForItsHost() throws Exception {
         ClusterDraft plan = UiSamples.draft()
                 .withPlatform(UiSamples.draft()
                         .platform()
                         .withGit(new ClusterDraft.Git("https", "https://git.example.com/home.git", "", "", "")));
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench
-                .keychain()
-                .store(
-                        plan.name(),
-                        SecretRetentionPolicy.selectForStorage(
-                                Map.of(SecretRef.gitToken(), Secret.of("canary")), plan));
-        CliSecrets.loadFromKeychain(
-                workbench,
-                plan.withPlatform(plan.platform()
-                        .withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", ""))),
-                Terminal.forCurrentProcess());
-        assertEquals(Map.of(), workbench.secrets);
-        CliSecrets.loadFromKeychain(workbench, plan, Terminal.forCurrentProcess());
-        assertEquals(Optional.of(Secret.of("canary")), workbench.find(SecretRef.gitToken()));
+
+        keychain.store(
+                plan.name(),
+                SecretRetentionPolicy.selectForStorage(Map.of(SecretRef.gitToken(), Secret.of("canary")), plan));
+        secrets.loadFromKeychain(plan.withPlatform(plan.platform()
+                .withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", ""))));
+        assertEquals(Map.of(), store.snapshot());
+        secrets.loadFromKeychain(plan);
+        assertEquals(Optional.of(Secret.of("canary")), store.find(SecretRef.gitToken()));
     }
 
     @Test
     void doesNotStoreUnverifiedRecoveryPassphrase() throws Exception {
         ClusterDraft plan =
                 UiSamples.draft().withPlatform(UiSamples.draft().platform().withScope("control-plane"));
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.keychain().store(plan.name(), Map.of());
-        workbench.secrets().put(SecretRef.recoveryPassphrase(), Secret.of("canary"));
-        workbench.secrets().put(SecretRef.gitToken(), Secret.of("canary"));
-        CliSecrets.updateKeychain(workbench, workbench.check(plan).spec(), plan, Terminal.forCurrentProcess());
-        Map<SecretRef, Secret> stored = workbench.keychain().read(plan.name()).orElseThrow();
+
+        keychain.store(plan.name(), Map.of());
+        store.put(SecretRef.recoveryPassphrase(), Secret.of("canary"));
+        store.put(SecretRef.gitToken(), Secret.of("canary"));
+        secrets.updateKeychain(ClusterDraftValidator.validate(plan).spec(), plan);
+        Map<SecretRef, Secret> stored = keychain.read(plan.name()).orElseThrow();
         assertEquals(Set.of(SecretRef.gitToken(), new SecretRef("recipients")), stored.keySet());
     }
 }

@@ -3,6 +3,7 @@ package dev.hearth.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.bootstrap.JacksonJsonFormat;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -23,7 +24,8 @@ class RunPrinterTest {
     void localizesStepEvidenceAndChanges() {
         StringWriter out = new StringWriter();
         PrintWriter writer = new PrintWriter(out);
-        RunPrinter printer = new RunPrinter(new Terminal(writer, writer, Texts.forLocale(Locale.GERMAN), false));
+        RunPrinter printer = new RunPrinter(
+                new Terminal(writer, writer, Texts.forLocale(Locale.GERMAN), false, new JacksonJsonFormat()));
         List.of(
                         new RunEvent.StepActing(
                                 STEP,

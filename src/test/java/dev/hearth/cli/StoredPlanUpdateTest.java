@@ -8,7 +8,7 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +28,7 @@ class StoredPlanUpdateTest {
     })
     void restoresPreviousPlanWhenUnsuccessfulRunChangedNoNode(String target, RunEvent.Outcome outcome, String expected)
             throws Exception {
-        FakeWorkbench store = new FakeWorkbench();
+        FakeAdapters store = new FakeAdapters();
         ClusterDraft before = UiSamples.draft();
         ClusterDraft changed = before.withNodes(before.nodes().subList(0, 1));
         store.save(before);

@@ -4,6 +4,7 @@ package dev.hearth.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.bootstrap.JacksonJsonFormat;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.Texts;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class TerminalTest {
     private final StringWriter out = new StringWriter();
     private final PrintWriter writer = new PrintWriter(out);
-    private final Terminal terminal = new Terminal(writer, writer, Texts.forLocale(Locale.ENGLISH), false);
+    private final Terminal terminal =
+            new Terminal(writer, writer, Texts.forLocale(Locale.ENGLISH), false, new JacksonJsonFormat());
 
     @Test
     void replacesControlCharactersInNodeOutput() {

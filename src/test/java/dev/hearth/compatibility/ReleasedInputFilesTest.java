@@ -9,7 +9,7 @@ import dev.hearth.adapter.storage.AppFolders;
 import dev.hearth.adapter.storage.FolderClusterStore;
 import dev.hearth.adapter.storage.SecretsFile;
 import dev.hearth.adapter.storage.YamlPlanFiles;
-import dev.hearth.bootstrap.RealWorkbench;
+import dev.hearth.bootstrap.RealAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.PreflightDecisions;
@@ -146,8 +146,7 @@ class ReleasedInputFilesTest {
 
     @Test
     void readsReleasesOverrideThatThePlanNames() throws Exception {
-        try (RealWorkbench hearth =
-                new RealWorkbench(AppFolders.of("Linux", Map.of(), directory), Map.of(), directory)) {
+        try (RealAdapters hearth = new RealAdapters(AppFolders.of("Linux", Map.of(), directory), Map.of(), directory)) {
             Releases releases = hearth.artifacts("lab")
                     .loadReleases(ClusterDraftValidator.validate(readValid("rfc2136-https"))
                             .spec()

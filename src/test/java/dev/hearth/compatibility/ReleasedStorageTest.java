@@ -12,7 +12,7 @@ import dev.hearth.adapter.storage.EventJson;
 import dev.hearth.adapter.storage.FileJournal;
 import dev.hearth.adapter.storage.InstallationId;
 import dev.hearth.adapter.storage.YamlPreferencesStore;
-import dev.hearth.bootstrap.RealWorkbench;
+import dev.hearth.bootstrap.RealAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.DownloadSources;
@@ -48,7 +48,7 @@ class ReleasedStorageTest {
     Path home;
 
     private AppFolders folders;
-    private RealWorkbench hearth;
+    private RealAdapters hearth;
     private Path cluster;
 
     @BeforeEach
@@ -56,7 +56,7 @@ class ReleasedStorageTest {
         Fixtures.copy("config", home.resolve(".config/hearth"));
         cluster = Fixtures.copy("data", home.resolve(".local/share/hearth")).resolve("clusters/home");
         folders = AppFolders.of("Linux", Map.of(), home);
-        hearth = new RealWorkbench(folders, Map.of(), home);
+        hearth = new RealAdapters(folders, Map.of(), home);
     }
 
     @AfterEach
@@ -103,7 +103,8 @@ class ReleasedStorageTest {
 
     @Test
     void usesStoredDeployKeyAndGitHostKey() throws Exception {
-        try (GitRemote remote = hearth.git()
+        try (GitRemote remote = hearth.useCases()
+                .gitRemotes()
                 .open(new GitTarget.Ssh("ssh://git@git.example.com:2222/home/cluster.git", "main", null), cluster)) {
             assertTrue(remote.publicKey()
                     .orElseThrow()
@@ -149,7 +150,9 @@ class ReleasedStorageTest {
 
     @Test
     void findsCredentials() throws Exception {
-        assertEquals(Optional.of(Secret.of("practice-Xk3v")), hearth.adminPassword("home"));
+        assertEquals(
+                Optional.of(Secret.of("practice-Xk3v")),
+                hearth.useCases().accessCluster().adminPassword("home"));
         assertTrue(hearth.kubeconfigs()
                 .load(hearth.kubeconfig("home"))
                 .revealText()
@@ -193,7 +196,7 @@ class ReleasedStorageTest {
 
     @Test
     void findsInterruptedRunAndPastDurationsInJournal() throws Exception {
-        List<JournalEntry> entries = hearth.history("home");
+        List<JournalEntry> entries = hearth.useCases().runPlan().history("home");
 
         assertEquals(Optional.of(Instant.parse("2026-11-22T10:05:50.454Z")), UnfinishedRuns.findStart(entries));
         assertEquals(

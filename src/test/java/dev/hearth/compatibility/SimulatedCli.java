@@ -3,18 +3,18 @@ package dev.hearth.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.Adapters;
+import dev.hearth.bootstrap.ForwardingAdapters;
+import dev.hearth.bootstrap.JacksonJsonFormat;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.cli.HearthCommand;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.GitRemote;
 import dev.hearth.simulator.clock.FastForwardClock;
-import dev.hearth.ui.Workbench;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,24 +26,23 @@ import picocli.CommandLine;
 
 /** Runs Hearth's commands against one simulated homelab. No other compatibility test class wires up the CLI. */
 final class SimulatedCli implements AutoCloseable {
-    final PracticeWorkbench simulator = PracticeWorkbench.create(new FastForwardClock());
+    final PracticeAdapters simulator = PracticeAdapters.create(new FastForwardClock());
 
     /** Receives each line of standard output while a command runs. */
     Consumer<String> onOutput = line -> {};
 
     private final Map<String, List<String>> recorded = new LinkedHashMap<>();
     private final Path directory;
-    private final Workbench backend;
+    private final Adapters backend;
 
     SimulatedCli(Path directory, String planFixture) throws IOException {
         this(directory, planFixture, simulator -> simulator);
     }
 
     /** @param backend may replace parts of the simulator, such as its storage */
-    SimulatedCli(Path directory, String planFixture, Function<PracticeWorkbench, Workbench> backend)
-            throws IOException {
+    SimulatedCli(Path directory, String planFixture, Function<PracticeAdapters, Adapters> backend) throws IOException {
         this.directory = directory;
-        this.backend = keptOpen(backend.apply(simulator));
+        this.backend = new ForwardingAdapters(backend.apply(simulator));
         Fixtures.copy("plans/" + planFixture, planFile());
         Fixtures.copy("secrets.yaml", directory.resolve("secrets.yaml"));
     }
@@ -54,7 +53,10 @@ final class SimulatedCli implements AutoCloseable {
 
     /** Opens the simulated Git repository that the platform plan names. */
     GitRemote repository() throws ProblemException {
-        return simulator.git().open(new GitTarget.Ssh("git@git.example.com:home/cluster.git", "main", null), directory);
+        return simulator
+                .homelab()
+                .git()
+                .open(new GitTarget.Ssh("git@git.example.com:home/cluster.git", "main", null), directory);
     }
 
     /** Returns the standard output of the recorded commands, by name. */
@@ -96,19 +98,8 @@ final class SimulatedCli implements AutoCloseable {
 
     /** Returns the parser that Hearth uses for these arguments. */
     CommandLine parser(String... arguments) {
-        return new HearthCommand(() -> backend, () -> backend, window -> 0).createCommandLine(arguments);
-    }
-
-    /** Each command closes its backend, but the homelab has to outlive several commands. */
-    private static Workbench keptOpen(Workbench target) {
-        return (Workbench) Proxy.newProxyInstance(
-                Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) -> {
-                    try {
-                        return method.getName().equals("close") ? null : method.invoke(target, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        return new HearthCommand(() -> backend, () -> backend, new JacksonJsonFormat(), window -> 0)
+                .createCommandLine(arguments);
     }
 
     @Override

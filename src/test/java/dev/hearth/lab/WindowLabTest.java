@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.adapter.storage.AppFolders;
-import dev.hearth.bootstrap.RealWorkbench;
+import dev.hearth.bootstrap.RealAdapters;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
@@ -80,7 +80,7 @@ class WindowLabTest {
         AppFolders folders = new AppFolders(
                 root.resolve("config"), root.resolve("data"), root.resolve("cache"), root.resolve("state"));
         try (AppFixture opened = AppFixture.withRealTime(
-                        new RealWorkbench(folders, Map.of(), root), Texts.forLocale(Locale.ENGLISH));
+                        new RealAdapters(folders, Map.of(), root), Texts.forLocale(Locale.ENGLISH));
                 WizardTour startedTour = new WizardTour(opened)) {
             desk = opened;
             keys = opened.keyboard;

@@ -24,6 +24,7 @@ public final class SimulatedWorld {
     private static final Duration TICK = Duration.ofMillis(500);
     private static final Duration MAX_CATCH_UP = Duration.ofMinutes(15);
     private final EngineClock clock;
+    private volatile boolean watchesClosed;
     private final List<SimulatedNode> nodes;
     private final SimulatedCluster cluster = new SimulatedCluster(this);
     private final SimulatedDnsRecords dns = new SimulatedDnsRecords();
@@ -165,5 +166,14 @@ public final class SimulatedWorld {
                                 .map(SimulatedNode::mac)
                                 .findFirst()
                         : Optional.empty());
+    }
+
+    /** Ends all node watches at their next poll. */
+    public void closeWatches() {
+        watchesClosed = true;
+    }
+
+    public boolean areWatchesClosed() {
+        return watchesClosed;
     }
 }

@@ -5,6 +5,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.port.ClusterStore;
 import dev.hearth.ui.hostkey.HostKeyCheck;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.BackgroundTask;
@@ -22,6 +23,7 @@ import javafx.beans.value.ObservableValue;
  */
 public final class ClusterImport {
     private final PageContext context;
+    private final ClusterStore clusterStore;
     private final HostKeyCheck hostKeyCheck;
     private final AsyncValue<Imported> saving;
     private final ObjectProperty<Optional<BackgroundTask>> hostKeyTask = new SimpleObjectProperty<>(Optional.empty());
@@ -34,7 +36,8 @@ public final class ClusterImport {
      */
     public record Imported(ClusterDraft draft, boolean complete) {}
 
-    public ClusterImport(PageContext context, HostKeyCheck hostKeyCheck) {
+    public ClusterImport(PageContext context, HostKeyCheck hostKeyCheck, ClusterStore clusterStore) {
+        this.clusterStore = clusterStore;
         this.context = context;
         this.hostKeyCheck = hostKeyCheck;
         this.saving = new AsyncValue<>(context.background(), context.ui());
@@ -66,10 +69,8 @@ public final class ClusterImport {
         confirmHostKeys(
                 spec.map(ClusterSpec::nodes).orElse(List.of()),
                 ignored -> saving.load(() -> {
-                    context.workbench()
-                            .clusters()
-                            .importCluster(
-                                    draft, spec.map(validSpec -> context.clock().instant()));
+                    clusterStore.importCluster(
+                            draft, spec.map(validSpec -> context.clock().instant()));
                     return new Imported(draft, spec.isPresent());
                 }));
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.draft;
 
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.ValidationResult;
@@ -10,8 +12,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunState;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class DraftModel {
     /**
      * Creates the model.
      *
-     * @param validator a pure and fast validator, see {@link dev.hearth.ui.Workbench#check}
+     * @param validator a pure and fast validator, see {@link dev.hearth.domain.cluster.ClusterDraftValidator#validate}
      */
     public DraftModel(Function<ClusterDraft, ValidationResult> validator, ClusterDraft initial) {
         this.validator = validator;

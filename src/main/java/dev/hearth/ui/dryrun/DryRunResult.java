@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.dryrun;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.MissingInput;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.dryrun;
 
+import dev.hearth.application.run.ActiveRun;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.ActiveRun;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.fx.BatchingQueue;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
 
 /** Runs one dry run at a time in the background and ignores events from superseded runs. Use only on the FX thread. */
 public final class DryRunTask {
-    private final Workbench workbench;
+    private final RunPlan runPlan;
     private final Executor background;
     private final Executor ui;
     private Optional<ActiveRun> currentRun = Optional.empty();
@@ -43,8 +43,8 @@ public final class DryRunTask {
         void onFailed(Problem problem);
     }
 
-    public DryRunTask(Workbench workbench, Executor background, Executor ui) {
-        this.workbench = workbench;
+    public DryRunTask(RunPlan runPlan, Executor background, Executor ui) {
+        this.runPlan = runPlan;
         this.background = background;
         this.ui = ui;
     }
@@ -77,7 +77,7 @@ public final class DryRunTask {
                 }
             });
             BatchingQueue<JournalEntry> inbox = new BatchingQueue<>();
-            ActiveRun started = workbench.start(
+            ActiveRun started = runPlan.start(
                     prepared,
                     RunEvent.Mode.DRY_RUN,
                     entry -> {

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.dryrun;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.i18n.AcmeRateLimitText;
 import dev.hearth.port.DownloadEstimate;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;

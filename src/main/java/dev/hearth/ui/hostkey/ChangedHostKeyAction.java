@@ -7,6 +7,7 @@ import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.Texts;
+import dev.hearth.port.RemoteHosts;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.Icon;
@@ -32,9 +33,9 @@ public final class ChangedHostKeyAction {
     private final ObservableValue<Boolean> busyShown =
             DelayedBusyIndicator.visibility(currentTask.map(Optional::isPresent));
 
-    public ChangedHostKeyAction(PageContext context) {
+    public ChangedHostKeyAction(PageContext context, RemoteHosts remoteHosts) {
         this.context = context;
-        this.hostKeyCheck = new HostKeyCheck(context.workbench().hosts(), "host-key");
+        this.hostKeyCheck = new HostKeyCheck(remoteHosts, "host-key");
     }
 
     /** Returns the current prompt, for {@link HostKeyDialog#install}. */

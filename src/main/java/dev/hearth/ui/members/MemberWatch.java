@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.members;
 
+import dev.hearth.application.WatchNodes;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
@@ -9,9 +10,9 @@ import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.NodeWatch;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.draft.MissingInput;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberWatch {
     private static final String CONTROL_PLANE_LABEL = "node-role.kubernetes.io/control-plane";
-    private final Workbench workbench;
+    private final WatchNodes watchNodes;
+    private final InstantSource clock;
     private final Executor background;
     private final Executor ui;
     private final ObjectProperty<Optional<State>> state = new SimpleObjectProperty<>(Optional.empty());
@@ -74,8 +76,9 @@ public final class MemberWatch {
         }
     }
 
-    public MemberWatch(Workbench workbench, Executor background, Executor ui) {
-        this.workbench = workbench;
+    public MemberWatch(WatchNodes watchNodes, Executor background, Executor ui, InstantSource clock) {
+        this.clock = clock;
+        this.watchNodes = watchNodes;
         this.background = background;
         this.ui = ui;
     }
@@ -94,7 +97,7 @@ public final class MemberWatch {
         int ownGeneration = generation;
         background.execute(() -> {
             try {
-                NodeWatch watch = workbench.watchNodes(
+                NodeWatch watch = watchNodes.start(
                         spec, snapshot -> ui.execute(() -> onSnapshot(ownGeneration, spec, fallback, snapshot)));
                 if (!register(ownGeneration, watch)) {
                     watch.close();
@@ -142,9 +145,7 @@ public final class MemberWatch {
         boolean unreachable = snapshot.outage().isPresent();
         List<ClusterMember> members =
                 unreachable && snapshot.nodes().isEmpty() ? fallback : members(spec, snapshot.nodes());
-        Optional<Instant> since = state.get()
-                .flatMap(State::unreachableSince)
-                .or(() -> Optional.of(workbench.clock().instant()));
+        Optional<Instant> since = state.get().flatMap(State::unreachableSince).or(() -> Optional.of(clock.instant()));
         state.set(Optional.of(new State(members, unreachable ? since : Optional.empty(), snapshot.outage())));
     }
 

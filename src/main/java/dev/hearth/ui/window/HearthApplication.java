@@ -26,7 +26,7 @@ public final class HearthApplication extends Application {
     private static final double MIN_WIDTH = 1024;
     private static final double MIN_HEIGHT = 700;
 
-    private static volatile @Nullable WorkbenchFactory workbenches;
+    private static volatile @Nullable AdaptersFactory adaptersFactory;
     private static final long SHUTDOWN_TIMEOUT_SECONDS = 30;
 
     private static volatile Consumer<MainWindow> startupAction = window -> {};
@@ -43,8 +43,8 @@ public final class HearthApplication extends Application {
      * @param onStart the first action to run on the FX thread
      * @throws ProblemException NO_DISPLAY
      */
-    public static void open(WorkbenchFactory factory, Consumer<MainWindow> onStart) throws ProblemException {
-        workbenches = factory;
+    public static void open(AdaptersFactory factory, Consumer<MainWindow> onStart) throws ProblemException {
+        adaptersFactory = factory;
         startupAction = onStart;
         RenderPipeline.configure();
         try {
@@ -57,7 +57,7 @@ public final class HearthApplication extends Application {
 
     @Override
     public void start(Stage stage) {
-        WorkbenchFactory factory = Objects.requireNonNull(workbenches, "open() sets it");
+        AdaptersFactory factory = Objects.requireNonNull(adaptersFactory, "open() sets it");
         Texts texts = Texts.forLocale(Locale.getDefault());
         UiEnvironment environment = new UiEnvironment(
                 texts,

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.window;
 
+import dev.hearth.application.Adapters;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.port.UserPreferences;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.fx.IncrementalWork;
 import dev.hearth.ui.fx.Theme;
@@ -24,7 +24,7 @@ import javafx.stage.Window;
  * the FX thread.
  */
 public final class MainWindow implements WindowActions {
-    private final WorkbenchFactory workbenches;
+    private final AdaptersFactory adaptersFactory;
     private final UiEnvironment environment;
     private final StackPane content = new StackPane();
     private final DialogOverlay root = new DialogOverlay(content);
@@ -46,16 +46,21 @@ public final class MainWindow implements WindowActions {
      * @param systemTheme the operating system's theme, which applies unless the user has chosen one
      */
     public MainWindow(
-            WorkbenchFactory workbenches, UiEnvironment environment, Theme systemTheme, double width, double height) {
-        this.workbenches = workbenches;
+            AdaptersFactory adaptersFactory,
+            UiEnvironment environment,
+            Theme systemTheme,
+            double width,
+            double height) {
+        this.adaptersFactory = adaptersFactory;
         this.environment = environment;
         this.systemTheme = systemTheme;
         this.scene = new Scene(root, width, height);
         CaretBlinkTimeout.install(scene, environment.scheduler(), environment.ui());
-        preferences = new PreferencesViewModel(workbenches.preferences(), environment.ui(), environment.background());
+        preferences =
+                new PreferencesViewModel(adaptersFactory.preferences(), environment.ui(), environment.background());
         theme = effectiveTheme();
         theme.applyTo(scene);
-        realSession = new WizardSession(workbenches.real(), environment, this);
+        realSession = new WizardSession(adaptersFactory.real(), environment, this);
         unsavedChangesGuard = new UnsavedChangesGuard(realSession, environment, root);
         session = realSession;
         show(realSession);
@@ -123,20 +128,20 @@ public final class MainWindow implements WindowActions {
         creatingHomelab = true;
         // Create the homelab's files in the background, so that the current session stays responsive.
         environment.background().execute(() -> {
-            Optional<Workbench> created = Optional.empty();
+            Optional<Adapters> created = Optional.empty();
             try {
-                created = Optional.of(workbenches.practice());
+                created = Optional.of(adaptersFactory.practice());
             } finally {
-                Optional<Workbench> homelab = created;
+                Optional<Adapters> homelab = created;
                 environment.ui().execute(() -> {
                     creatingHomelab = false;
-                    homelab.ifPresent(workbench -> enterPractice(workbench, callback));
+                    homelab.ifPresent(adapters -> enterPractice(adapters, callback));
                 });
             }
         });
     }
 
-    private void enterPractice(Workbench homelab, Runnable callback) {
+    private void enterPractice(Adapters homelab, Runnable callback) {
         WizardSession practice = new WizardSession(homelab, environment, this);
         // Avoid building pages that will not be shown.
         practice.view().showIncrementally();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.window;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.engine.state.RunState;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.wizard.PageId;
 import java.time.Duration;

@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.window;
 
+import dev.hearth.application.Adapters;
+import dev.hearth.application.practice.PracticeControls;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.clusterimport.ClusterImport;
 import dev.hearth.ui.clusterimport.ClusterImportDialog;
 import dev.hearth.ui.clusterimport.ImportView;
@@ -18,7 +20,6 @@ import dev.hearth.ui.draft.Autosave;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.KeychainSync;
 import dev.hearth.ui.draft.SaveStatus;
-import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.page.certificates.CertificatesPage;
 import dev.hearth.ui.page.certificates.CertificatesViewModel;
 import dev.hearth.ui.page.cluster.ClusterPage;
@@ -39,11 +40,8 @@ import dev.hearth.ui.page.recovery.RecoveryKitImportView;
 import dev.hearth.ui.page.recovery.RecoveryKitImportViewModel;
 import dev.hearth.ui.page.recovery.RecoveryPage;
 import dev.hearth.ui.page.recovery.RecoveryViewModel;
-import dev.hearth.ui.page.review.ExportViewModel;
 import dev.hearth.ui.page.review.ReviewPage;
 import dev.hearth.ui.page.review.ReviewViewModel;
-import dev.hearth.ui.page.run.FailureDiagnosisViewModel;
-import dev.hearth.ui.page.run.LockTakeover;
 import dev.hearth.ui.page.run.RunPage;
 import dev.hearth.ui.page.run.RunReportViewModel;
 import dev.hearth.ui.page.run.RunViewModel;
@@ -73,9 +71,10 @@ import javafx.beans.value.ObservableValue;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
-/** One workbench in the window, with its draft, its pages and autosave. */
+/** The window's session with one real or simulated homelab: its draft, its pages and autosave. */
 public final class WizardSession {
-    private final Workbench workbench;
+    private final Adapters adapters;
+    private final ViewModelFactory viewModels;
     private final DraftModel draft;
     private final WelcomeViewModel welcome;
     private final NodesViewModel nodes;
@@ -92,34 +91,34 @@ public final class WizardSession {
     private final Executor background;
     private Runnable addNodeCleanup = () -> {};
 
-    public WizardSession(Workbench workbench, UiEnvironment environment, WindowActions window) {
-        this.workbench = workbench;
+    public WizardSession(Adapters adapters, UiEnvironment environment, WindowActions window) {
+        this.adapters = adapters;
+        this.viewModels = new ViewModelFactory(adapters);
         this.background = environment.background();
         Texts texts = environment.texts();
-        draft = new DraftModel(workbench::check, ClusterDraft.empty());
-        PageContext context = new PageContext(
-                workbench, draft, texts, environment.ui(), environment.background(), environment.clock());
-        welcome = new WelcomeViewModel(context, environment.desktop(), window::startPractice);
-        nodes = new NodesViewModel(context);
-        certificates = new CertificatesViewModel(context);
-        git = new GitViewModel(context);
-        recovery = new RecoveryViewModel(context);
-        run = new RunViewModel(workbench, draft, texts, workbench.clock(), environment.relay());
+        draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+        PageContext context =
+                new PageContext(draft, texts, environment.ui(), environment.background(), environment.clock());
+        welcome = viewModels.welcome(context, environment.desktop(), window::startPractice);
+        nodes = viewModels.nodes(context);
+        certificates = viewModels.certificates(context);
+        git = viewModels.git(context);
+        recovery = viewModels.recovery(context);
+        run = viewModels.run(draft, texts, adapters.clock(), environment.relay());
         // Simulated runs are too short to need a sleep inhibitor.
-        if (!workbench.isPractice()) {
+        if (!adapters.isPractice()) {
             SleepInhibitor.attachTo(run, environment.desktop(), environment.background());
         }
-        ClusterViewModel cluster = new ClusterViewModel(context, environment.scheduler(), new Random()::nextDouble);
-        MaintenanceViewModel maintenance = new MaintenanceViewModel(context, cluster);
-        ReplicaSuggestionsViewModel replicas = new ReplicaSuggestionsViewModel(context, cluster);
-        NetworkViewModel network = new NetworkViewModel(context);
-        review = new ReviewViewModel(context);
-        SummaryViewModel summary =
-                new SummaryViewModel(workbench, draft, texts, environment.background(), environment.ui());
+        ClusterViewModel cluster = viewModels.cluster(context, environment.scheduler(), new Random()::nextDouble);
+        MaintenanceViewModel maintenance = viewModels.maintenance(context, cluster);
+        ReplicaSuggestionsViewModel replicas = viewModels.replicaSuggestions(context, cluster);
+        NetworkViewModel network = viewModels.network(context);
+        review = viewModels.review(context);
+        SummaryViewModel summary = viewModels.summary(draft, texts, environment.background(), environment.ui());
         List<WizardPage> pages = List.of(
                 new WelcomePage(
                         welcome,
-                        workbench.isPractice(),
+                        adapters.isPractice(),
                         texts,
                         environment.clock(),
                         importMethod -> createImportDialog(context, welcome, environment.desktop(), importMethod)),
@@ -134,19 +133,14 @@ public final class WizardSession {
                 new LazyPage(
                         review,
                         () -> new ReviewPage(
-                                review,
-                                new ExportViewModel(context),
-                                texts,
-                                environment.clock(),
-                                environment.desktop())),
+                                review, viewModels.export(context), texts, environment.clock(), environment.desktop())),
                 new LazyPage(
                         run,
                         () -> runPage = new RunPage(
                                 run,
-                                new LockTakeover(run, workbench, environment.ui(), environment.background()),
-                                new ChangedHostKeyAction(context),
-                                new FailureDiagnosisViewModel(
-                                        run, draft, workbench, environment.ui(), environment.background()),
+                                viewModels.lockTakeover(run, environment.ui(), environment.background()),
+                                viewModels.changedHostKey(context),
+                                viewModels.failureDiagnosis(run, draft, environment.ui(), environment.background()),
                                 new RunReportViewModel(
                                         run, environment.desktop(), environment.ui(), environment.background()))),
                 new LazyPage(summary, () -> new SummaryPage(summary, environment.desktop())),
@@ -155,7 +149,7 @@ public final class WizardSession {
                         () -> new ClusterPage(
                                 maintenance,
                                 replicas,
-                                new ChangedHostKeyAction(context),
+                                viewModels.changedHostKey(context),
                                 () -> createAddNodeDialog(context, maintenance, environment.desktop()),
                                 environment.desktop(),
                                 this::goToField)));
@@ -179,13 +173,13 @@ public final class WizardSession {
         welcome.onOpen(this::open);
         SimpleObjectProperty<SaveStatus> saved = new SimpleObjectProperty<>();
         autosave = new Autosave(
-                workbench.clusters(),
+                adapters.clusters(),
                 draft,
                 environment.ui(),
                 environment.scheduler(),
                 problem -> saved.set(new SaveStatus(problem)));
         keychainSync = new KeychainSync(
-                workbench.keychain(), workbench.secrets(), draft, autosave, environment.ui(), environment.background());
+                adapters.keychain(), adapters.secrets(), draft, autosave, environment.ui(), environment.background());
         // Return the run's memory to the operating system. A collector without background threads does that only on
         // request.
         draft.lastRunProperty()
@@ -200,7 +194,14 @@ public final class WizardSession {
             });
             keychainSync.saveSecrets();
         });
-        view = new WizardView(wizard, pages, draft, workbench, saved, texts, window);
+        view = new WizardView(
+                wizard,
+                pages,
+                draft,
+                new PracticeControls(adapters.isPractice(), adapters.faults(), adapters.simulationSpeed()),
+                saved,
+                texts,
+                window);
         PagePreloader.install(view, environment.scheduler(), environment.ui());
     }
 
@@ -240,7 +241,7 @@ public final class WizardSession {
 
     private ModalDialog createAddNodeDialog(
             PageContext context, MaintenanceViewModel maintenance, DesktopIntegration desktop) {
-        AddNodeViewModel addNode = new AddNodeViewModel(
+        AddNodeViewModel addNode = viewModels.addNode(
                 context,
                 nodes,
                 path -> path.startsWith("git.")
@@ -268,7 +269,7 @@ public final class WizardSession {
             DesktopIntegration desktop,
             WelcomeViewModel.ImportSource importMethod) {
         if (importMethod == WelcomeViewModel.ImportSource.KIT) {
-            RecoveryKitImportViewModel kitOpening = new RecoveryKitImportViewModel(context);
+            RecoveryKitImportViewModel kitOpening = viewModels.recoveryKitImport(context);
             return connectImportDialog(
                     kitOpening.arrival(),
                     new RecoveryKitImportView(kitOpening, context.texts(), desktop),
@@ -277,7 +278,7 @@ public final class WizardSession {
                     imported -> recovery.onKitImported(
                             kitOpening.passphraseProperty().get()));
         }
-        ExistingClusterImportViewModel adoption = new ExistingClusterImportViewModel(context);
+        ExistingClusterImportViewModel adoption = viewModels.clusterImport(context);
         return connectImportDialog(
                 adoption.arrival(),
                 new ExistingClusterImportView(adoption, context.texts(), desktop),
@@ -398,7 +399,7 @@ public final class WizardSession {
 
     /** Writes the draft to a plan file at another location. Blocks while writing. */
     void saveTo(Path planFile) throws ProblemException {
-        workbench.planFiles().write(draft.get(), planFile);
+        adapters.planFiles().write(draft.get(), planFile);
     }
 
     /**
@@ -406,7 +407,7 @@ public final class WizardSession {
      * called if they agree. A Practice run is cancelled without asking, because nothing of it is kept.
      */
     public boolean mayClose(Window owner, Runnable close) {
-        if (workbench.isPractice() && run.isRunning()) {
+        if (adapters.isPractice() && run.isRunning()) {
             cancelRun(close);
             return false;
         }
@@ -430,7 +431,7 @@ public final class WizardSession {
     }
 
     /**
-     * Saves pending changes and closes the workbench in the background. The future completes when that is done. Call on
+     * Saves pending changes and closes the adapters in the background. The future completes when that is done. Call on
      * the FX thread.
      */
     CompletableFuture<Void> close() {
@@ -442,7 +443,7 @@ public final class WizardSession {
                     autosave.flush();
                     cleanup.run();
                     keychainSync.awaitPendingWrites();
-                    workbench.close();
+                    adapters.close();
                 },
                 background);
     }

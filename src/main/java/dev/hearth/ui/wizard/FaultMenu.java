@@ -2,8 +2,8 @@
 package dev.hearth.ui.wizard;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.InjectableFault;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;
 import javafx.scene.control.CheckMenuItem;

@@ -2,7 +2,6 @@
 package dev.hearth.ui.wizard;
 
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.draft.DraftModel;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
@@ -13,5 +12,9 @@ import java.util.concurrent.Executor;
  * @param ui runs tasks on the FX thread
  * @param background runs tasks that may block
  */
-public record PageContext(
-        Workbench workbench, DraftModel draft, Texts texts, Executor ui, Executor background, InstantSource clock) {}
+public record PageContext(DraftModel draft, Texts texts, Executor ui, Executor background, InstantSource clock) {
+    /** Returns the same context for another draft, such as that of a dialog. */
+    public PageContext withDraft(DraftModel other) {
+        return new PageContext(other, texts, ui, background, clock);
+    }
+}

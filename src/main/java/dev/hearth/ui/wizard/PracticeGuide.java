@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
+import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.ui.Workbench.InjectableFault;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.MissingInput;
 import java.util.EnumSet;

@@ -3,8 +3,8 @@ package dev.hearth.ui.wizard;
 
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
+import dev.hearth.application.practice.SimulationSpeed;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.SimulationSpeed;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.LazyTooltip;
 import java.util.List;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.wizard;
 
+import dev.hearth.application.practice.PracticeControls;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.control.ScrollIntoView;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.SaveStatus;
@@ -38,7 +38,7 @@ public final class WizardView extends BorderPane {
     /**
      * Creates the frame.
      *
-     * @param workbench tells whether this is Practice mode and which faults can be injected
+     * @param practiceControls tells whether this is Practice mode and which faults can be injected
      * @param saveStatus the save status, which is null until the first save attempt
      * @param window the actions of the header
      */
@@ -46,18 +46,18 @@ public final class WizardView extends BorderPane {
             WizardViewModel model,
             List<? extends WizardPage> wizardPages,
             DraftModel draft,
-            Workbench workbench,
+            PracticeControls practiceControls,
             ObservableValue<SaveStatus> saveStatus,
             Texts texts,
             WindowActions window) {
         this.model = model;
         wizardPages.forEach(page -> pages.put(page.pageModel().id(), page));
-        PracticeGuide guide = new PracticeGuide(workbench.faults(), draft, model);
+        PracticeGuide guide = new PracticeGuide(practiceControls.faults(), draft, model);
         Optional<SimulationSpeedMenu> speedMenu =
-                workbench.simulationSpeed().map(speed -> new SimulationSpeedMenu(speed, texts));
+                practiceControls.simulationSpeed().map(speed -> new SimulationSpeedMenu(speed, texts));
         header = new HeaderView(
                 draft,
-                workbench.isPractice()
+                practiceControls.isPractice()
                         ? Optional.of(new PracticeMenu(guide, speedMenu, texts, window))
                         : Optional.empty(),
                 saveStatus,
@@ -68,7 +68,7 @@ public final class WizardView extends BorderPane {
         setLeft(new StepperView(
                 model,
                 texts,
-                workbench.isPractice()
+                practiceControls.isPractice()
                         ? Optional.of(new PracticeGuideView(guide, speedMenu, texts, window::startPractice))
                         : Optional.empty()));
         setCenter(pageArea);

@@ -6,14 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore.StoredCluster;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.PreparedPlan;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,11 +26,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class AutosaveTest {
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel model = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel model = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final List<Optional<Problem>> saveResults = new ArrayList<>();
     private final Autosave autosave =
-            new Autosave(workbench, model, Runnable::run, (delay, task) -> () -> {}, saveResults::add);
+            new Autosave(adapters, model, Runnable::run, (delay, task) -> () -> {}, saveResults::add);
     private final FieldModel name = FieldModel.at(model, "name", ClusterDraft::name, ClusterDraft::withName);
 
     @Test
@@ -44,7 +45,7 @@ class AutosaveTest {
 
     @Test
     void reportsTakenNameAtFieldWithoutOverwriting() {
-        workbench.saved.add(UiSamples.draft().withName("attic"));
+        adapters.saved.add(UiSamples.draft().withName("attic"));
         autosave.open(UiSamples.draft(), Optional.empty());
         autosave.flush();
 
@@ -58,9 +59,9 @@ class AutosaveTest {
         assertEquals(List.of("attic", "home"), names().stream().distinct().toList());
         model.edit(draft -> draft.withSsh(new ClusterDraft.Ssh("pi", "", "", "", "", "")));
         autosave.flush();
-        assertEquals("pi", workbench.saved.getLast().ssh().user());
-        assertEquals("home", workbench.saved.getLast().name());
-        assertEquals("admin", workbench.saved.getFirst().ssh().user());
+        assertEquals("pi", adapters.saved.getLast().ssh().user());
+        assertEquals("home", adapters.saved.getLast().name());
+        assertEquals("admin", adapters.saved.getFirst().ssh().user());
 
         type("shed");
         assertEquals(Optional.empty(), name.problemProperty().get());
@@ -70,20 +71,20 @@ class AutosaveTest {
 
     @Test
     void storesPlanFileUnderFreeNameWhenNameIsTaken() {
-        workbench.saved.add(UiSamples.draft().withName("home"));
-        workbench.saved.add(UiSamples.draft().withName("home-2"));
+        adapters.saved.add(UiSamples.draft().withName("home"));
+        adapters.saved.add(UiSamples.draft().withName("home-2"));
         autosave.open(UiSamples.draft().withSsh(new ClusterDraft.Ssh("pi", "", "", "", "", "")), Optional.empty());
         autosave.flush();
         assertEquals(List.of("home", "home-2", "home-3"), names());
         name.markTouched();
         assertEquals("home-3", name.problemProperty().get().orElseThrow().args().get("kept"));
         assertEquals("home", model.get().name());
-        assertEquals("admin", workbench.saved.getFirst().ssh().user());
+        assertEquals("admin", adapters.saved.getFirst().ssh().user());
     }
 
     @Test
     void rejectsRenamingBuiltCluster() {
-        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         type("other");
         assertEquals(
@@ -99,7 +100,7 @@ class AutosaveTest {
     void doesNotSaveOpenedDraftUntilItChanges() {
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         autosave.flush();
-        assertEquals(List.of(), workbench.saved);
+        assertEquals(List.of(), adapters.saved);
         model.edit(draft -> draft.withAccepted(Set.of("node1/res.mem")));
         autosave.flush();
         assertEquals(List.of("home"), names());
@@ -117,7 +118,7 @@ class AutosaveTest {
     @Test
     void reportsFullDiskAndRetries() {
         autosave.open(UiSamples.draft(), Optional.empty());
-        workbench.storeProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
+        adapters.storeProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
         autosave.flush();
         assertEquals(
                 ProblemCode.STORE_UNWRITABLE,
@@ -126,7 +127,7 @@ class AutosaveTest {
                 "draft",
                 saveResults.getLast().orElseThrow().args().get("code"),
                 "nobody is told to try what Hearth tries");
-        workbench.storeProblem = Optional.empty();
+        adapters.storeProblem = Optional.empty();
         autosave.flush();
         assertEquals(Optional.empty(), saveResults.getLast());
         assertEquals(List.of("home"), names());
@@ -148,10 +149,10 @@ class AutosaveTest {
         model.edit(draft ->
                 draft.withPlatform(draft.platform().withGit(new ClusterDraft.Git("https", typed, "", "", ""))));
         autosave.flush();
-        assertEquals(saved, workbench.saved.getLast().platform().git().location());
+        assertEquals(saved, adapters.saved.getLast().platform().git().location());
         assertEquals(typed, model.get().platform().git().location());
         assertEquals(Optional.empty(), autosave.flush());
-        assertEquals(1, workbench.saved.size());
+        assertEquals(1, adapters.saved.size());
     }
 
     @Test
@@ -159,19 +160,19 @@ class AutosaveTest {
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         assertFalse(model.syncWithStore());
         ClusterDraft external = UiSamples.draft().withoutNode("node3");
-        workbench.save(external);
+        adapters.save(external);
         assertTrue(model.syncWithStore());
         assertEquals(external, model.get());
         assertFalse(model.syncWithStore());
         autosave.flush();
-        assertEquals(List.of(external), workbench.saved);
+        assertEquals(List.of(external), adapters.saved);
     }
 
     @Test
     void reportsConflictUntilClusterIsReopened() throws Exception {
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         ClusterDraft external = UiSamples.draft().withoutNode("node3");
-        workbench.save(external);
+        adapters.save(external);
         model.edit(draft -> draft.withAccepted(Set.of("node1/res.mem")));
         ClusterDraft local = model.get();
         assertEquals(ProblemCode.STORE_CHANGED, autosave.flush().orElseThrow().code());
@@ -185,16 +186,16 @@ class AutosaveTest {
         assertEquals(local, model.get());
         autosave.open(external, Optional.of(external));
         assertEquals(Optional.empty(), autosave.flush());
-        assertEquals(List.of(external), workbench.saved);
+        assertEquals(List.of(external), adapters.saved);
     }
 
     @Test
     void rejectsStalePlanAfterStoredDraftChanges() throws Exception {
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
-        PreparedPlan old = workbench.prepare(model.spec().orElseThrow());
+        PreparedPlan old = adapters.useCases().buildCluster().plan(model.spec().orElseThrow());
         model.preparedProperty().set(Optional.of(old));
         model.requireCurrent(old);
-        workbench.save(UiSamples.draft().withoutNode("node3"));
+        adapters.save(UiSamples.draft().withoutNode("node3"));
         for (int retry = 0; retry < 2; retry++) {
             assertEquals(
                     ProblemCode.STORE_CHANGED,
@@ -211,11 +212,11 @@ class AutosaveTest {
         autosave.open(file, Optional.of(UiSamples.draft()));
         autosave.flush();
         assertFalse(model.syncWithStore());
-        assertEquals(List.of(), workbench.saved);
-        PreparedPlan plan = workbench.prepare(model.spec().orElseThrow());
+        assertEquals(List.of(), adapters.saved);
+        PreparedPlan plan = adapters.useCases().buildCluster().plan(model.spec().orElseThrow());
         model.preparedProperty().set(Optional.of(plan));
         model.requireCurrent(plan);
-        assertEquals(List.of(file), workbench.saved);
+        assertEquals(List.of(file), adapters.saved);
     }
 
     private void type(String text) {
@@ -225,6 +226,6 @@ class AutosaveTest {
     }
 
     private List<String> names() {
-        return workbench.saved.stream().map(ClusterDraft::name).toList();
+        return adapters.saved.stream().map(ClusterDraft::name).toList();
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.adapter.storage.InMemorySecretStore;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.SecretRetentionPolicy;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -16,8 +17,8 @@ import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeKeychain;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,13 +34,13 @@ class KeychainSyncTest {
     private static final SecretRef SUDO = new SecretRef("sudo-password");
     private static final Problem LOCKED = Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of());
     private Consumer<Runnable> background = Runnable::run;
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final FakeKeychain keychain = new FakeKeychain();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final Autosave autosave =
-            new Autosave(workbench, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
+            new Autosave(adapters, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
     private final KeychainSync sync =
-            new KeychainSync(keychain, workbench, draft, autosave, Runnable::run, task -> background.accept(task));
+            new KeychainSync(keychain, adapters, draft, autosave, Runnable::run, task -> background.accept(task));
 
     @BeforeEach
     void open() {
@@ -61,7 +62,7 @@ class KeychainSyncTest {
     }
 
     private void enterSudoPasswordForAllNodes(String password) {
-        draft.get().nodes().forEach(node -> workbench.put(SecretRef.sudoPassword(node.name()), Secret.of(password)));
+        draft.get().nodes().forEach(node -> adapters.put(SecretRef.sudoPassword(node.name()), Secret.of(password)));
     }
 
     @Test
@@ -75,9 +76,9 @@ class KeychainSyncTest {
     @Test
     void storesSecretsWhileEnabledAndRemovesThemWhenDisabled() {
         enterSudoPasswordForAllNodes("one");
-        workbench.put(SecretRef.dnsCredential(), Secret.of("key"));
-        workbench.put(SecretRef.restorePassphrase(), Secret.of("once"));
-        workbench.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
+        adapters.put(SecretRef.dnsCredential(), Secret.of("key"));
+        adapters.put(SecretRef.restorePassphrase(), Secret.of("once"));
+        adapters.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
         setEnabled(true);
         String name = draft.get().name();
         assertEquals(
@@ -98,7 +99,7 @@ class KeychainSyncTest {
         assertEquals(Map.of(), keychain.entries);
         assertEquals(
                 Secret.of("key"),
-                workbench.find(SecretRef.dnsCredential()).orElseThrow(),
+                adapters.find(SecretRef.dnsCredential()).orElseThrow(),
                 "Hearth still has it until it is closed");
     }
 
@@ -115,20 +116,20 @@ class KeychainSyncTest {
         keychain.entries.put(
                 name,
                 entry(UiSamples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("old"))));
-        workbench.put(SecretRef.gitToken(), Secret.of("typed"));
+        adapters.put(SecretRef.gitToken(), Secret.of("typed"));
         open(UiSamples.draft());
         assertTrue(draft.keychainStateProperty().get().enabled());
         assertEquals(1, draft.keychainStateProperty().get().loadCount(), "pages judge anew");
-        assertEquals(Optional.of(Secret.of("kept")), workbench.find(SUDO));
+        assertEquals(Optional.of(Secret.of("kept")), adapters.find(SUDO));
         assertEquals(
-                Optional.of(Secret.of("typed")), workbench.find(SecretRef.gitToken()), "what was typed counts more");
+                Optional.of(Secret.of("typed")), adapters.find(SecretRef.gitToken()), "what was typed counts more");
         sync.saveSecrets();
         assertEquals(
                 entry(UiSamples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("typed"))),
                 keychain.entries.get(name));
         open(UiSamples.draft().withName("cabin"));
         assertFalse(draft.keychainStateProperty().get().enabled());
-        assertEquals(Optional.empty(), workbench.find(SUDO));
+        assertEquals(Optional.empty(), adapters.find(SUDO));
         assertEquals(1, keychain.entries.size(), "opening another one removes nothing");
     }
 
@@ -150,9 +151,9 @@ class KeychainSyncTest {
                 .withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", "")));
         autosave.open(edited, Optional.of(stored));
         sync.onClusterOpened(false);
-        assertEquals(Optional.of(Secret.of("kept")), workbench.find(SUDO));
-        assertEquals(Optional.of(Secret.of("kept")), workbench.find(SecretRef.dnsCredential()));
-        assertEquals(Optional.empty(), workbench.find(SecretRef.gitToken()));
+        assertEquals(Optional.of(Secret.of("kept")), adapters.find(SUDO));
+        assertEquals(Optional.of(Secret.of("kept")), adapters.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), adapters.find(SecretRef.gitToken()));
     }
 
     /**
@@ -163,8 +164,8 @@ class KeychainSyncTest {
     void storesDnsCredentialOfExistingClusterOnlyAfterSuccessfulRun() {
         SecretRef credential = SecretRef.dnsCredential();
         InMemorySecretStore secrets = new InMemorySecretStore();
-        DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-        Autosave autosave = new Autosave(workbench, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
+        DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+        Autosave autosave = new Autosave(adapters, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
         KeychainSync sync = new KeychainSync(keychain, secrets, draft, autosave, Runnable::run, Runnable::run);
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         String name = draft.get().name();
@@ -196,16 +197,16 @@ class KeychainSyncTest {
         Map<SecretRef, Secret> cabin = entry(UiSamples.draft(), Map.of(SUDO, Secret.of("cabin's")));
         keychain.entries.put("cabin", cabin);
         setEnabled(true);
-        workbench.put(SUDO, Secret.of("home's"));
+        adapters.put(SUDO, Secret.of("home's"));
         sync.saveSecrets();
         draft.edit(clusterDraft -> clusterDraft.withName("house"));
-        workbench.remove(SUDO);
+        adapters.remove(SUDO);
         open(UiSamples.draft().withName("cabin"));
         runAll(queuedTasks);
         assertEquals(
                 Map.of("house", entry(UiSamples.draft(), Map.of(SUDO, Secret.of("home's"))), "cabin", cabin),
                 keychain.entries);
-        assertEquals(Optional.of(Secret.of("cabin's")), workbench.find(SUDO));
+        assertEquals(Optional.of(Secret.of("cabin's")), adapters.find(SUDO));
 
         setEnabled(false);
         open(UiSamples.draft().withName("house"));
@@ -230,7 +231,7 @@ class KeychainSyncTest {
         assertTrue(draft.keychainStateProperty().get().enabled());
         int callsBefore = keychain.accessCount;
         keychain.locked = Optional.empty();
-        workbench.put(SecretRef.dnsCredential(), Secret.of("key"));
+        adapters.put(SecretRef.dnsCredential(), Secret.of("key"));
         sync.saveSecrets();
         assertEquals(callsBefore, keychain.accessCount, "nobody is asked to unlock it at every page");
         assertEquals(stored, keychain.entries.get(name), "nothing is written over what was not read");

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.RunState;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class UndoHistoryTest {
-    private final DraftModel draft = new DraftModel(new FakeWorkbench()::check, UiSamples.draft());
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, UiSamples.draft());
     private final UndoHistory<String> history = new UndoHistory<>(draft, ClusterDraft::name, ClusterDraft::withName);
 
     @Test

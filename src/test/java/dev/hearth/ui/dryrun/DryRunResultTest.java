@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.FieldPath;
@@ -14,8 +15,7 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.AcmeRateLimitText;
-import dev.hearth.ui.Workbench.PreparedPlan;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +27,10 @@ class DryRunResultTest {
 
     @Test
     void listsChangesInPlanOrderRegardlessOfProbeOrder() throws Exception {
-        PreparedPlan prepared = new FakeWorkbench()
-                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+        PreparedPlan prepared = new FakeAdapters()
+                .useCases()
+                .buildCluster()
+                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
                                 .spec())
                         .orElseThrow());
         DryRunResult result = DryRunResult.empty();
@@ -59,8 +61,10 @@ class DryRunResultTest {
 
     @Test
     void reportsInstallStartedWhenNodeHasSatisfiedInstallStep() throws Exception {
-        PreparedPlan prepared = new FakeWorkbench()
-                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+        PreparedPlan prepared = new FakeAdapters()
+                .useCases()
+                .buildCluster()
+                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
                                 .spec())
                         .orElseThrow());
         DryRunResult fresh = DryRunResult.empty()
@@ -73,8 +77,10 @@ class DryRunResultTest {
 
     @Test
     void treatsWipedNodeAsDifferentMachine() throws Exception {
-        PreparedPlan prepared = new FakeWorkbench()
-                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+        PreparedPlan prepared = new FakeAdapters()
+                .useCases()
+                .buildCluster()
+                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
                                 .spec())
                         .orElseThrow());
         Map<StepId, String> before = new java.util.HashMap<>();
@@ -101,8 +107,10 @@ class DryRunResultTest {
 
     @Test
     void attachesMissingSecretToItsField() throws Exception {
-        PreparedPlan prepared = new FakeWorkbench()
-                .prepare(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
+        PreparedPlan prepared = new FakeAdapters()
+                .useCases()
+                .buildCluster()
+                .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
                                 .spec())
                         .orElseThrow());
         Problem passphrase = Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519"));
@@ -119,7 +127,7 @@ class DryRunResultTest {
         ClusterSpec spec = Optional.ofNullable(
                         ClusterDraftValidator.validate(UiSamples.draft()).spec())
                 .orElseThrow();
-        PreparedPlan prepared = new FakeWorkbench().prepare(spec);
+        PreparedPlan prepared = new FakeAdapters().useCases().buildCluster().plan(spec);
         assertEquals(
                 Optional.of("until 2027-01-01"),
                 DryRunResult.empty()

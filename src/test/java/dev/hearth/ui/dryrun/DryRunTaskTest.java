@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.state.JournalEntry;
-import dev.hearth.ui.Workbench.PreparedPlan;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -21,10 +21,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class DryRunTaskTest {
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final Deque<Runnable> fxQueue = new ArrayDeque<>();
     private final List<List<JournalEntry>> batches = new ArrayList<>();
-    private final DryRunTask task = new DryRunTask(workbench, Runnable::run, fxQueue::add);
+    private final DryRunTask task = new DryRunTask(adapters.useCases().runPlan(), Runnable::run, fxQueue::add);
 
     private final DryRunTask.Listener listener = new DryRunTask.Listener() {
         @Override
@@ -49,7 +49,7 @@ class DryRunTaskTest {
         ClusterSpec spec = Optional.ofNullable(
                         ClusterDraftValidator.validate(UiSamples.draft()).spec())
                 .orElseThrow();
-        task.start(() -> workbench.prepare(spec), listener);
+        task.start(() -> adapters.useCases().buildCluster().plan(spec), listener);
     }
 
     private void drainFxQueue() {
@@ -77,7 +77,7 @@ class DryRunTaskTest {
     @Test
     void yieldsFxThreadBetweenBatches() {
         Deque<Runnable> background = new ArrayDeque<>();
-        start(new DryRunTask(workbench, background::add, Runnable::run));
+        start(new DryRunTask(adapters.useCases().runPlan(), background::add, Runnable::run));
         background.remove().run();
         assertEquals(1, batches.size(), "all that came since waits for its turn");
         background.remove().run();

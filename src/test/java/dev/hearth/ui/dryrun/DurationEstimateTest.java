@@ -4,6 +4,7 @@ package dev.hearth.ui.dryrun;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.release.ReleaseFile;
@@ -20,9 +21,8 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.AcmeRateLimitText;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.DownloadEstimate;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.dryrun.DurationEstimate.Range;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
 import java.util.List;
@@ -85,7 +85,7 @@ class DurationEstimateTest {
                                         ClusterDraft.Rfc2136.empty()))
                                 : platform);
         return new PreparedPlan(
-                Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec()), FakeWorkbench.releases(), plan);
+                Objects.requireNonNull(ClusterDraftValidator.validate(draft).spec()), FakeAdapters.releases(), plan);
     }
 
     private static Optional<DownloadEstimate> downloadEstimate(

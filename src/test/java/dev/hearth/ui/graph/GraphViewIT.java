@@ -5,14 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.fx.UiThread;
+import dev.hearth.ui.testing.DeterministicAdapters;
 import dev.hearth.ui.testing.DeterministicClock;
-import dev.hearth.ui.testing.DeterministicWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
@@ -161,10 +162,11 @@ class GraphViewIT {
     @ParameterizedTest
     @CsvSource({"1006,262", "750,230"})
     void fitsWholeGraphUntilUserZooms(int width, int height) throws Exception {
-        try (DeterministicWorkbench workbench = new DeterministicWorkbench(new DeterministicClock())) {
-            Plan fullPlan = workbench
-                    .prepare(Objects.requireNonNull(
-                            workbench.check(workbench.initialDraft()).spec()))
+        try (DeterministicAdapters adapters = new DeterministicAdapters(new DeterministicClock())) {
+            Plan fullPlan = adapters.useCases()
+                    .buildCluster()
+                    .plan(Objects.requireNonNull(ClusterDraftValidator.validate(adapters.initialDraft())
+                            .spec()))
                     .plan();
             GraphView graph = Fx.get(() -> new GraphView(
                     GraphModel.of(fullPlan),

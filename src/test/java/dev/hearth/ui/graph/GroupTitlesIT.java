@@ -11,14 +11,15 @@ import dev.hearth.domain.cluster.ClusterDraft.Certificates;
 import dev.hearth.domain.cluster.ClusterDraft.Git;
 import dev.hearth.domain.cluster.ClusterDraft.Rfc2136;
 import dev.hearth.domain.cluster.ClusterDraft.Route53;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.ClippingCheck;
+import dev.hearth.ui.testing.DeterministicAdapters;
 import dev.hearth.ui.testing.DeterministicClock;
-import dev.hearth.ui.testing.DeterministicWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -104,17 +105,18 @@ class GroupTitlesIT {
     }
 
     private static Plan plan(String order) throws Exception {
-        try (DeterministicWorkbench workbench = new DeterministicWorkbench(new DeterministicClock())) {
-            ClusterDraft draft = workbench.initialDraft();
+        try (DeterministicAdapters adapters = new DeterministicAdapters(new DeterministicClock())) {
+            ClusterDraft draft = adapters.initialDraft();
             Advanced advanced = draft.advanced();
-            ValidationResult validation = workbench.check(draft.withAdvanced(new Advanced(
+            ValidationResult validation = ClusterDraftValidator.validate(draft.withAdvanced(new Advanced(
                             advanced.mirror(), advanced.releases(), order, advanced.registries(), advanced.acme()))
                     .withPlatform(draft.platform()
                             .withCertificates(new Certificates(
                                     "home.example.com", "", "private-ca", Route53.empty(), Rfc2136.empty()))
                             .withGit(new Git("ssh", "git@git.home.arpa:ann/home.git", "", "", "", ""))));
-            return workbench
-                    .prepare(Objects.requireNonNull(
+            return adapters.useCases()
+                    .buildCluster()
+                    .plan(Objects.requireNonNull(
                             validation.spec(), () -> validation.problems().toString()))
                     .plan();
         }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -17,9 +17,10 @@ import org.junit.jupiter.api.Test;
 class MemberWatchTest {
     private final ClusterSpec spec = Objects.requireNonNull(
             ClusterDraftValidator.validate(UiSamples.draft()).spec());
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final Deque<Runnable> background = new ArrayDeque<>();
-    private final MemberWatch watch = new MemberWatch(workbench, background::add, Runnable::run);
+    private final MemberWatch watch =
+            new MemberWatch(adapters.useCases().watchNodes(), background::add, Runnable::run, adapters.clock());
 
     @Test
     void watchesNodesUntilStopped() {
@@ -28,10 +29,10 @@ class MemberWatchTest {
         assertEquals(
                 spec.nodes().size(),
                 watch.stateProperty().getValue().orElseThrow().members().size());
-        assertEquals(1, workbench.openWatches);
+        assertEquals(1, adapters.openWatches);
         watch.stop();
         background.remove().run();
-        assertEquals(0, workbench.openWatches);
+        assertEquals(0, adapters.openWatches);
         assertTrue(watch.stateProperty().getValue().isEmpty());
     }
 
@@ -41,7 +42,7 @@ class MemberWatchTest {
         watch.start(spec, List.of());
         watch.stop();
         background.remove().run();
-        assertEquals(0, workbench.openWatches);
+        assertEquals(0, adapters.openWatches);
         assertEquals(0, background.size());
     }
 }

@@ -9,7 +9,7 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.network.AddressMap;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
@@ -38,7 +38,7 @@ import org.testfx.api.FxRobot;
 @ExtendWith(HeadlessToolkit.class)
 class SubnetMapIT {
     private final FxRobot robot = new FxRobot();
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private SessionFixture window;
     private Stage stage;
 
@@ -196,7 +196,7 @@ class SubnetMapIT {
 
     @Test
     void doesNotShowRespondingAddressAsFree() {
-        workbench.networkScanner = (targets, nodes, request) -> UiSamples.occupancy();
+        adapters.networkScanner = (targets, nodes, request) -> UiSamples.occupancy();
         open(UiSamples.draft());
         Fx.run(() -> ((Button) stage.getScene().lookup("#look")).fire());
         robot.moveTo(screenPosition("192.168.1.40"));
@@ -215,7 +215,7 @@ class SubnetMapIT {
     }
 
     private void open(ClusterDraft draft) {
-        window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> window.session.openNew(draft));

@@ -2,21 +2,22 @@
 package dev.hearth.ui.testing;
 
 import com.sun.javafx.scene.NodeHelper;
+import dev.hearth.application.Adapters;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.PreferencesStore;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.page.run.BatchRelay;
 import dev.hearth.ui.page.run.FrameBatchRelay;
+import dev.hearth.ui.window.AdaptersFactory;
 import dev.hearth.ui.window.MainWindow;
 import dev.hearth.ui.window.UiEnvironment;
 import dev.hearth.ui.window.WizardSession;
-import dev.hearth.ui.window.WorkbenchFactory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -69,7 +70,7 @@ public final class AppFixture implements AutoCloseable {
     private final Texts texts;
     private final Stage stage;
     private final Set<String> clippedTexts = new TreeSet<>();
-    private DeterministicWorkbench practice;
+    private DeterministicAdapters practice;
     private boolean closed;
 
     /** Delivers each event in its own FX task, so that the display does not depend on batching. */
@@ -100,32 +101,32 @@ public final class AppFixture implements AutoCloseable {
     /**
      * Opens the window.
      *
-     * @param realWorkbench the workbench used outside Practice mode
+     * @param realAdapters the adapters used outside Practice mode
      */
-    public AppFixture(Workbench realWorkbench) {
-        this(realWorkbench, new InMemoryPreferencesStore());
+    public AppFixture(Adapters realAdapters) {
+        this(realAdapters, new InMemoryPreferencesStore());
     }
 
-    public AppFixture(Workbench realWorkbench, PreferencesStore preferences) {
-        this(realWorkbench, preferences, Texts.forLocale(Locale.ENGLISH));
+    public AppFixture(Adapters realAdapters, PreferencesStore preferences) {
+        this(realAdapters, preferences, Texts.forLocale(Locale.ENGLISH));
     }
 
-    public AppFixture(Workbench realWorkbench, PreferencesStore preferences, Texts texts) {
-        this(realWorkbench, preferences, texts, false);
+    public AppFixture(Adapters realAdapters, PreferencesStore preferences, Texts texts) {
+        this(realAdapters, preferences, texts, false);
     }
 
     /** Opens the window with a real clock, and with events delivered once per frame. */
-    public static AppFixture withRealTime(Workbench realWorkbench, Texts texts) {
-        return new AppFixture(realWorkbench, new InMemoryPreferencesStore(), texts, true);
+    public static AppFixture withRealTime(Adapters realAdapters, Texts texts) {
+        return new AppFixture(realAdapters, new InMemoryPreferencesStore(), texts, true);
     }
 
-    private AppFixture(Workbench realWorkbench, PreferencesStore preferences, Texts texts, boolean realTime) {
+    private AppFixture(Adapters realAdapters, PreferencesStore preferences, Texts texts, boolean realTime) {
         this.preferences = preferences;
         this.texts = texts;
-        WorkbenchFactory workbenches = new WorkbenchFactory() {
+        AdaptersFactory adaptersFactory = new AdaptersFactory() {
             @Override
-            public Workbench real() {
-                return realWorkbench;
+            public Adapters real() {
+                return realAdapters;
             }
 
             @Override
@@ -134,8 +135,8 @@ public final class AppFixture implements AutoCloseable {
             }
 
             @Override
-            public Workbench practice() {
-                practice = new DeterministicWorkbench(clock);
+            public Adapters practice() {
+                practice = new DeterministicAdapters(clock);
                 return practice;
             }
         };
@@ -148,7 +149,7 @@ public final class AppFixture implements AutoCloseable {
                 realTime ? new FrameBatchRelay() : new UnbatchedRelay(),
                 desktop);
         window = Fx.get(
-                () -> new MainWindow(workbenches, environment, Theme.LIGHT, Screenshots.WIDTH, Screenshots.HEIGHT));
+                () -> new MainWindow(adaptersFactory, environment, Theme.LIGHT, Screenshots.WIDTH, Screenshots.HEIGHT));
         stage = Fx.get(() -> {
             Stage newStage = new Stage();
             window.scene().getStylesheets().add(NO_CARET_CSS);
@@ -228,10 +229,10 @@ public final class AppFixture implements AutoCloseable {
     }
 
     /** Pins the host keys and returns the plan for the current Practice draft. */
-    public Workbench.PreparedPlan plan() throws ProblemException, InterruptedException {
+    public PreparedPlan plan() throws ProblemException, InterruptedException {
         ClusterSpec spec = Fx.get(() -> window.session().draft().spec()).orElseThrow();
         pinHostKeys(spec);
-        return practice.prepare(spec);
+        return practice.useCases().buildCluster().plan(spec);
     }
 
     /** Returns whether a failure has been diagnosed. */

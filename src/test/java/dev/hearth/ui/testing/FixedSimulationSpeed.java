@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
-import dev.hearth.ui.Workbench;
+import dev.hearth.application.practice.SimulationSpeed;
 
 /** Reports a fixed speed for a clock that stands still. */
-final class FixedSimulationSpeed implements Workbench.SimulationSpeed {
+final class FixedSimulationSpeed implements SimulationSpeed {
     @Override
     public double factor() {
         return 5;

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import javafx.scene.Scene;
 import javafx.stage.Stage;
 
-/** The whole wizard on a fake workbench. All work runs immediately on the calling thread. */
+/** The whole wizard on fake adapters. All work runs immediately on the calling thread. */
 public final class SessionFixture {
-    public final FakeWorkbench workbench;
+    public final FakeAdapters adapters;
     public final WizardSession session;
     public final FakeDesktopIntegration desktop;
     /** The condition that screenshots wait for, evaluated on the FX thread. */
@@ -47,23 +47,23 @@ public final class SessionFixture {
         public void showPreferences() {}
     }
 
-    private SessionFixture(FakeWorkbench workbench, WizardSession session, FakeDesktopIntegration desktop) {
-        this.workbench = workbench;
+    private SessionFixture(FakeAdapters adapters, WizardSession session, FakeDesktopIntegration desktop) {
+        this.adapters = adapters;
         this.session = session;
         this.desktop = desktop;
     }
 
     /** Creates the fixture. Call on the FX thread. */
-    public static SessionFixture create(FakeWorkbench workbench) {
-        return create(workbench, Runnable::run, Runnable::run);
+    public static SessionFixture create(FakeAdapters adapters) {
+        return create(adapters, Runnable::run, Runnable::run);
     }
 
     /** Like {@link #create}, but slow work runs on separate threads. */
-    public static SessionFixture withBackgroundThreads(FakeWorkbench workbench) {
-        return create(workbench, UiThread.executor(), task -> Thread.ofVirtual().start(task));
+    public static SessionFixture withBackgroundThreads(FakeAdapters adapters) {
+        return create(adapters, UiThread.executor(), task -> Thread.ofVirtual().start(task));
     }
 
-    private static SessionFixture create(FakeWorkbench workbench, Executor ui, Executor background) {
+    private static SessionFixture create(FakeAdapters adapters, Executor ui, Executor background) {
         FakeDesktopIntegration desktop = new FakeDesktopIntegration();
         UiEnvironment environment = new UiEnvironment(
                 Texts.forLocale(Locale.ENGLISH),
@@ -73,8 +73,7 @@ public final class SessionFixture {
                 () -> UiSamples.NOW,
                 new DirectRelay(),
                 desktop);
-        return new SessionFixture(
-                workbench, new WizardSession(workbench, environment, new StubWindowActions()), desktop);
+        return new SessionFixture(adapters, new WizardSession(adapters, environment, new StubWindowActions()), desktop);
     }
 
     public SessionFixture withTheme(Theme theme) {
@@ -89,8 +88,8 @@ public final class SessionFixture {
      * @param prepare puts the wizard into the desired state, on the FX thread
      */
     public static PageState screenshot(
-            String name, PageId page, FakeWorkbench workbench, Consumer<SessionFixture> prepare) {
-        SessionFixture window = Fx.get(() -> create(workbench).withTheme(Theme.LIGHT));
+            String name, PageId page, FakeAdapters adapters, Consumer<SessionFixture> prepare) {
+        SessionFixture window = Fx.get(() -> create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> prepare.accept(window));

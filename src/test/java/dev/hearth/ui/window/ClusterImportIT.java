@@ -13,8 +13,8 @@ import dev.hearth.port.PlanFileStore;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.ClippingCheck;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeKeychain;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
@@ -47,13 +47,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterImportIT {
     private static final Path KIT = Path.of("/media/stick/hearth-home.kit.age");
 
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private SessionFixture window;
     private Stage stage;
 
     private void open() {
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
     }
@@ -86,10 +86,10 @@ class ClusterImportIT {
         click("#welcome-adoption");
         type("#name", "home");
         window.desktop.chosenPath = Optional.of(Path.of("home.yaml"));
-        workbench.servers = Optional.empty();
+        adapters.servers = Optional.empty();
         click("#adoption-kubeconfig");
         screenshot("welcome-adopt-kubeconfig", "#adoption-cancel");
-        workbench.servers = Optional.of(UiSamples.adoption().draft().nodes());
+        adapters.servers = Optional.of(UiSamples.adoption().draft().nodes());
         click("#adoption-kubeconfig");
         type("#ssh-user", "admin");
         type("#ssh-sudo-secret", "canary-sudo");
@@ -99,22 +99,22 @@ class ClusterImportIT {
 
     @Test
     void opensImportedClusterOnDashboard() {
-        workbench.adoption = Optional.of(UiSamples.adoption());
+        adapters.adoption = Optional.of(UiSamples.adoption());
         open();
         submitImportForm();
         screenshot("welcome-adopted", "#adoption-cancel");
         click("#adoption-next");
         assertEquals(PageId.CLUSTER, page());
-        assertEquals(Optional.of(Secret.of("canary-sudo")), workbench.find(SecretRef.sudoPassword("node2")));
+        assertEquals(Optional.of(Secret.of("canary-sudo")), adapters.find(SecretRef.sudoPassword("node2")));
         assertEquals("yes", window.session.draft().get().nodes().getFirst().adopted());
-        assertEquals(List.of("home"), workbench.built);
+        assertEquals(List.of("home"), adapters.built);
         assertNull(Fx.get(() -> window.session.view().lookup("#adoption-dialog")));
         Fx.run(stage::close);
     }
 
     @Test
     void opensImportedClusterWithoutVipOnDashboard() {
-        workbench.adoption = Optional.of(UiSamples.adoptionWithoutVip());
+        adapters.adoption = Optional.of(UiSamples.adoptionWithoutVip());
         open();
         submitImportForm();
         screenshot("welcome-adopted-alone", "#adoption-cancel");
@@ -131,13 +131,13 @@ class ClusterImportIT {
 
     @Test
     void opensIncompleteImportOnPageThatNeedsInput() {
-        workbench.adoption = Optional.of(UiSamples.incompleteAdoption());
+        adapters.adoption = Optional.of(UiSamples.incompleteAdoption());
         open();
         submitImportForm();
         screenshot("welcome-adopted-questions", "#adoption-cancel");
         click("#adoption-next");
         assertEquals(PageId.NETWORK, page());
-        assertEquals(List.of(), workbench.built);
+        assertEquals(List.of(), adapters.built);
         Fx.run(stage::close);
     }
 
@@ -146,7 +146,7 @@ class ClusterImportIT {
         AdoptionResult complete = UiSamples.adoption();
         List<ClusterDraft.Node> nodes = new ArrayList<>(complete.draft().nodes());
         nodes.set(2, new ClusterDraft.Node("node3", "", "", "agent", "", ClusterDraft.Ssh.empty(), "yes"));
-        workbench.adoption =
+        adapters.adoption =
                 Optional.of(new AdoptionResult(complete.draft().withNodes(nodes), complete.unmanaged(), List.of()));
         open();
         click("#welcome-adoption");
@@ -163,9 +163,9 @@ class ClusterImportIT {
 
     @Test
     void opensRecoveryKitOnlyWithCorrectPassphrase() {
-        workbench.recoveryKits.passphrases.put(KIT, "lantern-orbit");
-        workbench.recoveryKits.plan = Optional.of("name: home");
-        workbench.planFile = new PlanFileStore.ReadResult(
+        adapters.recoveryKits.passphrases.put(KIT, "lantern-orbit");
+        adapters.recoveryKits.plan = Optional.of("name: home");
+        adapters.planFile = new PlanFileStore.ReadResult(
                 UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")), List.of());
         open();
         click("#welcome-kit");
@@ -185,11 +185,11 @@ class ClusterImportIT {
     /** The previous cluster's keychain secrets are dropped, but the passphrase entered here is not. */
     @Test
     void keepsKitPassphraseAfterAnotherClusterWasOpen() {
-        workbench.recoveryKits.passphrases.put(KIT, "lantern-orbit");
-        workbench.recoveryKits.plan = Optional.of("name: home");
-        workbench.planFile = new PlanFileStore.ReadResult(UiSamples.draft(), List.of());
+        adapters.recoveryKits.passphrases.put(KIT, "lantern-orbit");
+        adapters.recoveryKits.plan = Optional.of("name: home");
+        adapters.planFile = new PlanFileStore.ReadResult(UiSamples.draft(), List.of());
         ClusterDraft attic = UiSamples.draft().withName("attic");
-        ((FakeKeychain) workbench.keychain)
+        ((FakeKeychain) adapters.keychain)
                 .entries.put(
                         "attic",
                         SecretRetentionPolicy.selectForStorage(
@@ -198,7 +198,7 @@ class ClusterImportIT {
         Fx.run(() -> window.session.openNew(attic));
         Fx.await(
                 "the keychain has responded",
-                () -> workbench.find(SecretRef.recoveryPassphrase()).isPresent());
+                () -> adapters.find(SecretRef.recoveryPassphrase()).isPresent());
         Fx.run(() -> window.session.wizard().navigateTo(PageId.WELCOME));
         click("#welcome-kit");
         type("#kit-opening-passphrase", "lantern-orbit");
@@ -207,7 +207,7 @@ class ClusterImportIT {
         click("#kit-opening-next");
         click("#kit-opening-next");
         assertEquals(PageId.CLUSTER, page());
-        assertEquals(Optional.of(Secret.of("lantern-orbit")), workbench.find(SecretRef.recoveryPassphrase()));
+        assertEquals(Optional.of(Secret.of("lantern-orbit")), adapters.find(SecretRef.recoveryPassphrase()));
         Fx.run(stage::close);
     }
 
@@ -215,7 +215,7 @@ class ClusterImportIT {
     @Test
     void showsHostKeyPromptInPlaceOfImportDialog() {
         open();
-        workbench.hosts.pinned.clear();
+        adapters.hosts.pinned.clear();
         click("#welcome-adoption");
         type("#name", "home");
         type("#nodes-host", "192.168.1.11");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.FieldPath;
@@ -19,7 +20,7 @@ import dev.hearth.ui.page.network.NetworkViewModel;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.page.recovery.RecoveryViewModel;
 import dev.hearth.ui.page.review.ReviewViewModel;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -34,15 +35,15 @@ import org.junit.jupiter.api.Test;
 /** Tests state that one page sets and another depends on. */
 class CrossPageStateTest {
     private static final String STRONG_PASSPHRASE = "lantern-orbit-mussel-thirteen";
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final PageContext context = new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
-    private final NetworkViewModel network = new NetworkViewModel(context);
-    private final NodesViewModel nodes = new NodesViewModel(context);
-    private final CertificatesViewModel certificates = new CertificatesViewModel(context);
-    private final RecoveryViewModel recovery = new RecoveryViewModel(context);
-    private final ReviewViewModel review = new ReviewViewModel(context);
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final PageContext context =
+            new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
+    private final NetworkViewModel network = new ViewModelFactory(adapters).network(context);
+    private final NodesViewModel nodes = new ViewModelFactory(adapters).nodes(context);
+    private final CertificatesViewModel certificates = new ViewModelFactory(adapters).certificates(context);
+    private final RecoveryViewModel recovery = new ViewModelFactory(adapters).recovery(context);
+    private final ReviewViewModel review = new ViewModelFactory(adapters).review(context);
     private final WizardViewModel wizard =
             new WizardViewModel(draft, List.of(network, nodes, certificates, recovery, review));
 
@@ -51,8 +52,8 @@ class CrossPageStateTest {
         nodes.onNavigateToProblem(wizard::navigateTo);
         review.setPreflightBlocker(nodes.preflight()::findBlocker);
         review.setInputBlocker(recovery::findPassphraseMismatch);
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.77"));
-        workbench.preflight = spec -> UiSamples.passingReport();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.77"));
+        adapters.preflight = spec -> UiSamples.passingReport();
     }
 
     @Test
@@ -81,7 +82,7 @@ class CrossPageStateTest {
         wizard.next();
         assertEquals(PageId.NODES, wizard.currentProperty().get(), "where that is mended");
 
-        workbench.preflight = spec -> UiSamples.reportWithFindings();
+        adapters.preflight = spec -> UiSamples.reportWithFindings();
         nodes.runPreflight(() -> {});
         wizard.goToReached(PageId.REVIEW);
         assertEquals(List.of("found"), openCheckCodes());
@@ -89,14 +90,14 @@ class CrossPageStateTest {
 
     @Test
     void doesNotUseMismatchedPassphrase() {
-        workbench.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
         toReview();
         wizard.goToReached(PageId.RECOVERY);
         enterPassphrase("lantern-orbit-mussel-thirtene", STRONG_PASSPHRASE);
         wizard.goToReached(PageId.REVIEW);
         assertTrue(review.primaryText().getValue().startsWith("C_ontinue"), "also what goes on");
         assertEquals(
-                Optional.empty(), workbench.find(SecretRef.recoveryPassphrase()), "neither kit nor keychain gets it");
+                Optional.empty(), adapters.find(SecretRef.recoveryPassphrase()), "neither kit nor keychain gets it");
         wizard.next();
         assertEquals(PageId.RECOVERY, wizard.currentProperty().get());
         assertEquals(
@@ -155,7 +156,7 @@ class CrossPageStateTest {
         draft.open(UiSamples.draft());
         wizard.next();
         Map<String, String> missingKeyArgs = Map.of("path", "~/.ssh/gone");
-        workbench.hosts.problems.put("~/.ssh/gone", Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, missingKeyArgs));
+        adapters.hosts.problems.put("~/.ssh/gone", Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, missingKeyArgs));
         nodes.field("ssh.key").textProperty().set("~/.ssh/gone");
         nodes.field("ssh.key").markTouched();
         assertEquals(List.of(FieldPath.of("ssh.key")), keyProblems());

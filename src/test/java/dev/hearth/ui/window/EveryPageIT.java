@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.javafx.text.GlyphLayoutManager;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.i18n.Texts;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HardcodedTextCheck;
 import dev.hearth.ui.testing.HeadlessToolkit;
@@ -54,7 +54,7 @@ class EveryPageIT {
         // the shared instance makes each thread create its own.
         Fx.run(GlyphLayoutManager::getInstance);
         try (AppFixture app = new AppFixture(
-                new FakeWorkbench(),
+                new FakeAdapters(),
                 new InMemoryPreferencesStore(),
                 Texts.forLocale(Locale.ENGLISH).withTransform(HardcodedTextCheck::pseudoLocalize))) {
             app.startPractice();
@@ -62,7 +62,7 @@ class EveryPageIT {
             // Use the shortest plan that still puts every kind of content on the pages.
             Fx.run(() -> session.draft()
                     .edit(draft -> draft.withPlatform(draft.platform().withScope("control-plane"))));
-            Workbench.PreparedPlan prepared = app.plan();
+            PreparedPlan prepared = app.plan();
             Fx.run(() -> session.startRun(prepared));
             Fx.await(
                     "the build has finished",

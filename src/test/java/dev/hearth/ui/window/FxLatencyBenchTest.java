@@ -3,7 +3,7 @@ package dev.hearth.ui.window;
 
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FxLatencyMonitor;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.WizardTour;
@@ -26,7 +26,7 @@ class FxLatencyBenchTest {
     }
 
     private static void measure(String round) {
-        try (AppFixture app = AppFixture.withRealTime(new FakeWorkbench(), Texts.forLocale(Locale.ENGLISH));
+        try (AppFixture app = AppFixture.withRealTime(new FakeAdapters(), Texts.forLocale(Locale.ENGLISH));
                 FxLatencyMonitor monitor = new FxLatencyMonitor()) {
             new WizardWalkthrough(app, page -> {
                         monitor.startStep(page.id());

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.i18n.Texts;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.WizardTour;
 import dev.hearth.ui.wizard.PageId;
@@ -25,7 +25,7 @@ class GermanMouseTourIT {
     void completesWizardWithMouseAndClipsNoText() {
         Set<PageId> visited = EnumSet.noneOf(PageId.class);
         try (AppFixture app = new AppFixture(
-                        new FakeWorkbench(), new InMemoryPreferencesStore(), Texts.forLocale(Locale.GERMAN));
+                        new FakeAdapters(), new InMemoryPreferencesStore(), Texts.forLocale(Locale.GERMAN));
                 WizardTour tour = new WizardTour(app)) {
             app.resize(AppFixture.SMALL_WIDTH, AppFixture.SMALL_HEIGHT);
             new WizardWalkthrough(app, page -> {

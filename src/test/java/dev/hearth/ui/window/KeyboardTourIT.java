@@ -9,7 +9,7 @@ import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.page.review.ReviewViewModel;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
@@ -47,7 +47,7 @@ class KeyboardTourIT {
 
     @Test
     void completesWizardWithKeyboardOnly() {
-        try (AppFixture opened = new AppFixture(realWorkbench());
+        try (AppFixture opened = new AppFixture(realAdapters());
                 WizardTour wizardTour = new WizardTour(opened)) {
             app = opened;
             keyboard = opened.keyboard;
@@ -66,17 +66,17 @@ class KeyboardTourIT {
         }
     }
 
-    private static FakeWorkbench realWorkbench() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.listed.add(new StoredCluster(
+    private static FakeAdapters realAdapters() {
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.listed.add(new StoredCluster(
                 "home",
                 UiSamples.NOW.minus(Duration.ofMinutes(12)),
                 Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
                 3,
                 Optional.empty()));
-        workbench.listed.add(new StoredCluster(
+        adapters.listed.add(new StoredCluster(
                 "attic", UiSamples.NOW.minus(Duration.ofHours(5)), Optional.empty(), 1, Optional.empty()));
-        return workbench;
+        return adapters;
     }
 
     private void visitWelcome() {

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.run.OperationType;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
@@ -15,7 +17,6 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.simulator.clock.FastForwardClock;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.clusterimport.ClusterImport;
 import dev.hearth.ui.draft.Autosave;
 import dev.hearth.ui.draft.DraftModel;
@@ -43,30 +44,31 @@ import org.junit.jupiter.api.Test;
  * FX thread.
  */
 class MaintenanceJourneyIT {
-    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    private final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     private final FakeFxThread fxThread = new FakeFxThread();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
     private final DraftModel draft = new DraftModel(
-            workbench::check,
-            workbench.initialDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+            ClusterDraftValidator::validate,
+            adapters.initialDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
     private final Autosave autosave =
-            new Autosave(workbench.clusters(), draft, fxThread, (delay, task) -> () -> {}, problem -> {});
+            new Autosave(adapters.clusters(), draft, fxThread, (delay, task) -> () -> {}, problem -> {});
     private final PageContext context =
-            new PageContext(workbench, draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, workbench.clock());
-    private final ClusterViewModel cluster = new ClusterViewModel(context, (delay, task) -> () -> {}, () -> 0.5);
-    private final MaintenanceViewModel maintenance = new MaintenanceViewModel(context, cluster);
+            new PageContext(draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, adapters.clock());
+    private final ClusterViewModel cluster =
+            new ViewModelFactory(adapters).cluster(context, (delay, task) -> () -> {}, () -> 0.5);
+    private final MaintenanceViewModel maintenance = new ViewModelFactory(adapters).maintenance(context, cluster);
     private final BlockingQueue<Boolean> outcomes = new LinkedBlockingQueue<>();
     private final BlockingQueue<PageId> navigations = new LinkedBlockingQueue<>();
 
     private final RunViewModel run =
-            new RunViewModel(workbench, draft, Texts.forLocale(Locale.ENGLISH), workbench.clock(), fxThread);
+            new ViewModelFactory(adapters).run(draft, Texts.forLocale(Locale.ENGLISH), adapters.clock(), fxThread);
 
     @BeforeEach
     void buildCluster() throws Exception {
         for (NodeSpec node : draft.spec().orElseThrow().nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
-        workbench.clusters().create(draft.get());
+        adapters.clusters().create(draft.get());
         autosave.open(draft.get(), Optional.of(draft.get()));
         maintenance.onStart(prepared -> {
             draft.preparedProperty().set(Optional.of(prepared));
@@ -81,9 +83,12 @@ class MaintenanceJourneyIT {
                 navigations::add);
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(
-                                workbench.prepare(draft.spec().orElseThrow()),
+                                adapters.useCases()
+                                        .buildCluster()
+                                        .plan(draft.spec().orElseThrow()),
                                 RunEvent.Mode.APPLY,
                                 entry -> {},
                                 line -> {})
@@ -93,7 +98,7 @@ class MaintenanceJourneyIT {
     @AfterEach
     void tearDown() {
         fxThread.run(cluster::onLeave);
-        workbench.close();
+        adapters.close();
         fxThread.close();
         background.shutdown();
     }
@@ -118,7 +123,7 @@ class MaintenanceJourneyIT {
                         .equals(List.of("node1", "node2")));
         assertEquals(
                 List.of("node1", "node2"),
-                workbench.clusters().load(draft.get().name()).nodes().stream()
+                adapters.clusters().load(draft.get().name()).nodes().stream()
                         .map(ClusterDraft.Node::name)
                         .toList());
         assertFalse(fxThread.get(run::onPrimaryAction));
@@ -165,7 +170,7 @@ class MaintenanceJourneyIT {
         ClusterImport.Imported second = importAsSecond();
         assertEquals(
                 List.of(),
-                workbench.check(second.draft()).problems().stream()
+                ClusterDraftValidator.validate(second.draft()).problems().stream()
                         .flatMap(problem -> Optional.ofNullable(problem.field()).stream())
                         .map(FieldPath::path)
                         .toList());
@@ -173,7 +178,7 @@ class MaintenanceJourneyIT {
         assertEquals(
                 List.of("node1", "node2", "node3"),
                 second.draft().nodes().stream().map(ClusterDraft.Node::name).toList());
-        assertEquals(second.draft(), workbench.clusters().load("second"));
+        assertEquals(second.draft(), adapters.clusters().load("second"));
     }
 
     /**
@@ -183,14 +188,12 @@ class MaintenanceJourneyIT {
     @Test
     void monitorsImportedClusterWithoutVip() throws Exception {
         ObjectRef kubeVip = new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds");
-        workbench
-                .homelab()
+        adapters.homelab()
                 .apis()
                 .open(
                         "192.168.5.11",
-                        workbench
-                                .kubeconfigs()
-                                .load(workbench.kubeconfig(draft.get().name())))
+                        adapters.kubeconfigs()
+                                .load(adapters.kubeconfig(draft.get().name())))
                 .objects()
                 .delete(kubeVip);
         ClusterImport.Imported second = importAsSecond();
@@ -200,7 +203,7 @@ class MaintenanceJourneyIT {
         awaitHealthCheck();
         fxThread.await(
                 "it is healthy",
-                () -> workbench.clusters().list().stream()
+                () -> adapters.clusters().list().stream()
                         .filter(saved -> saved.name().equals("second"))
                         .flatMap(saved -> saved.lastHealthCheck().stream())
                         .anyMatch(healthCheck -> healthCheck.level() == ClusterHealth.Level.HEALTHY));
@@ -209,7 +212,8 @@ class MaintenanceJourneyIT {
 
     /** Imports the cluster through its first server, under another name. */
     private ClusterImport.Imported importAsSecond() throws Exception {
-        ExistingClusterImportViewModel adoption = fxThread.get(() -> new ExistingClusterImportViewModel(context));
+        ExistingClusterImportViewModel adoption =
+                fxThread.get(() -> new ViewModelFactory(adapters).clusterImport(context));
         BlockingQueue<ClusterImport.Imported> imported = new LinkedBlockingQueue<>();
         ClusterDraft original = draft.get();
         fxThread.run(() -> {
@@ -243,7 +247,7 @@ class MaintenanceJourneyIT {
         assertTrue(outcomes.take());
         assertFalse(fxThread.get(run::onPrimaryAction));
         assertEquals(PageId.WELCOME, navigations.take());
-        assertTrue(workbench.clusters().list().stream()
+        assertTrue(adapters.clusters().list().stream()
                 .allMatch(saved -> saved.builtAt().isEmpty()));
     }
 }

@@ -18,7 +18,7 @@ import dev.hearth.port.LocalSshSettings;
 import dev.hearth.port.Preflight;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.subnetmap.SubnetMap;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
@@ -60,14 +60,14 @@ class PageStatesIT {
                 "welcome-unread",
                 PageId.WELCOME,
                 () -> {
-                    FakeWorkbench workbench = new FakeWorkbench();
-                    workbench.listed.add(new StoredCluster(
+                    FakeAdapters adapters = new FakeAdapters();
+                    adapters.listed.add(new StoredCluster(
                             "home",
                             UiSamples.NOW.minus(Duration.ofMinutes(12)),
                             Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
                             3,
                             Optional.empty()));
-                    workbench.unreadable.add(Problem.blocking(
+                    adapters.unreadable.add(Problem.blocking(
                                     ProblemCode.STORE_CORRUPT,
                                     Map.of(
                                             "path",
@@ -75,7 +75,7 @@ class PageStatesIT {
                                             "kept",
                                             "~/.local/share/hearth/clusters/attic/draft.yaml.corrupt-20261122-120000-123"))
                             .withDetail("line 3: a list"));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {});
         state.assertShows("open-home", "home");
@@ -88,36 +88,36 @@ class PageStatesIT {
                 "welcome-clusters",
                 PageId.WELCOME,
                 () -> {
-                    FakeWorkbench workbench = new FakeWorkbench();
+                    FakeAdapters adapters = new FakeAdapters();
                     addBuiltCluster(
-                            workbench,
+                            adapters,
                             "home",
                             Optional.of(new LastHealthCheck(
                                     UiSamples.NOW.minus(Duration.ofHours(2)), ClusterHealth.Level.HEALTHY, 3, 3)));
                     addBuiltCluster(
-                            workbench,
+                            adapters,
                             "attic",
                             Optional.of(new LastHealthCheck(
                                     UiSamples.NOW.minus(Duration.ofMinutes(20)), ClusterHealth.Level.DEGRADED, 2, 3)));
                     addBuiltCluster(
-                            workbench,
+                            adapters,
                             "office",
                             Optional.of(new LastHealthCheck(
                                     UiSamples.NOW.minus(Duration.ofMinutes(5)), ClusterHealth.Level.DEGRADED, 3, 3)));
                     addBuiltCluster(
-                            workbench,
+                            adapters,
                             "cellar",
                             Optional.of(new LastHealthCheck(UiSamples.NOW, ClusterHealth.Level.BROKEN, 0, 3)));
-                    addBuiltCluster(workbench, "garage", Optional.empty());
-                    workbench.listed.add(new StoredCluster(
+                    addBuiltCluster(adapters, "garage", Optional.empty());
+                    adapters.listed.add(new StoredCluster(
                             "barn",
                             UiSamples.NOW.minus(Duration.ofMinutes(50)),
                             Optional.empty(),
                             3,
                             Optional.empty()));
-                    workbench.journals.put(
+                    adapters.journals.put(
                             "barn", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(45))));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {
                     layOut(window);
@@ -135,8 +135,8 @@ class PageStatesIT {
                 });
     }
 
-    private static void addBuiltCluster(FakeWorkbench workbench, String name, Optional<LastHealthCheck> healthCheck) {
-        workbench.listed.add(new StoredCluster(
+    private static void addBuiltCluster(FakeAdapters adapters, String name, Optional<LastHealthCheck> healthCheck) {
+        adapters.listed.add(new StoredCluster(
                 name,
                 UiSamples.NOW.minus(Duration.ofMinutes(12)),
                 Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
@@ -150,9 +150,9 @@ class PageStatesIT {
                 "network-name-taken",
                 PageId.NETWORK,
                 () -> {
-                    FakeWorkbench workbench = new FakeWorkbench();
-                    workbench.saved.add(UiSamples.draft());
-                    return workbench;
+                    FakeAdapters adapters = new FakeAdapters();
+                    adapters.saved.add(UiSamples.draft());
+                    return adapters;
                 },
                 window -> {
                     window.session.openNew(UiSamples.draft());
@@ -168,13 +168,13 @@ class PageStatesIT {
                 "nodes-own-ssh",
                 PageId.NODES,
                 () -> {
-                    FakeWorkbench workbench = withPinnedHostKeys();
-                    workbench.practice = false;
-                    workbench.hosts.encryptedKeys.add("~/.ssh/pi");
-                    workbench.hosts.problems.put(
+                    FakeAdapters adapters = withPinnedHostKeys();
+                    adapters.practice = false;
+                    adapters.hosts.encryptedKeys.add("~/.ssh/pi");
+                    adapters.hosts.problems.put(
                             "192.168.1.12",
                             Problem.blocking(ProblemCode.SSH_PASSPHRASE_WRONG, Map.of("path", "~/.ssh/pi")));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {
                     ClusterDraft draft = UiSamples.draft();
@@ -219,7 +219,7 @@ class PageStatesIT {
 
     @Test
     void networkShowsAddressConflicts() {
-        PageState state = screenshot("network-errors", PageId.NETWORK, FakeWorkbench::new, window -> {
+        PageState state = screenshot("network-errors", PageId.NETWORK, FakeAdapters::new, window -> {
             window.session.openNew(UiSamples.conflictingDraft());
             window.session.wizard().next();
         });
@@ -233,13 +233,13 @@ class PageStatesIT {
                 "nodes-locked-key",
                 PageId.NODES,
                 () -> {
-                    FakeWorkbench workbench = withPinnedHostKeys();
-                    workbench.practice = false;
-                    workbench.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
-                    workbench.hosts.problems.put(
+                    FakeAdapters adapters = withPinnedHostKeys();
+                    adapters.practice = false;
+                    adapters.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
+                    adapters.hosts.problems.put(
                             "192.168.1.11",
                             Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {
                     ClusterDraft draft = UiSamples.draft();
@@ -256,15 +256,15 @@ class PageStatesIT {
     @Test
     void nodesShowsRunningPreflight() {
         CountDownLatch never = new CountDownLatch(1);
-        FakeWorkbench workbench = withPinnedHostKeys();
+        FakeAdapters adapters = withPinnedHostKeys();
         CountDownLatch started = new CountDownLatch(1);
-        workbench.preflight = spec -> {
+        adapters.preflight = spec -> {
             started.countDown();
             never.await();
             throw new AssertionError("The latch is never released");
         };
         SessionFixture window =
-                Fx.get(() -> SessionFixture.withBackgroundThreads(workbench).withTheme(Theme.LIGHT));
+                Fx.get(() -> SessionFixture.withBackgroundThreads(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> {
@@ -293,12 +293,12 @@ class PageStatesIT {
                 "review-failed",
                 PageId.REVIEW,
                 () -> {
-                    FakeWorkbench workbench = withPinnedHostKeys();
-                    workbench.practice = false;
-                    workbench.planProblem = Optional.of(Problem.blocking(
+                    FakeAdapters adapters = withPinnedHostKeys();
+                    adapters.practice = false;
+                    adapters.planProblem = Optional.of(Problem.blocking(
                                     ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror.home.arpa/hearth"))
                             .withDetail("Connection refused"));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {
                     window.session.openNew(UiSamples.draft()
@@ -344,11 +344,11 @@ class PageStatesIT {
         PageState whole = screenshot(
                 "network-large",
                 PageId.NETWORK,
-                FakeWorkbench::new,
+                FakeAdapters::new,
                 window -> window.session.openNew(UiSamples.largeSubnet()));
         whole.assertShows("map-strip");
         whole.assertDisabled("map-zoom-out");
-        PageState zoomed = screenshot("network-large-part", PageId.NETWORK, FakeWorkbench::new, window -> {
+        PageState zoomed = screenshot("network-large-part", PageId.NETWORK, FakeAdapters::new, window -> {
             window.session.openNew(UiSamples.largeSubnet());
             layOut(window);
             SubnetMap map = (SubnetMap) window.session.view().lookup("#subnet-map");
@@ -383,16 +383,16 @@ class PageStatesIT {
                 "nodes-hosts",
                 PageId.NODES,
                 () -> {
-                    FakeWorkbench workbench = withDevicesOnLan();
-                    workbench.ssh.hosts.add(new SshHost("pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false));
-                    workbench.ssh.hosts.add(
+                    FakeAdapters adapters = withDevicesOnLan();
+                    adapters.ssh.hosts.add(new SshHost("pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false));
+                    adapters.ssh.hosts.add(
                             new SshHost("attic", "attic.home.arpa", "ann", "", "", "ann@gate.example.com", false));
-                    workbench.ssh.keys = Optional.of(List.of(
+                    adapters.ssh.keys = Optional.of(List.of(
                             new LocalSshSettings.AgentKey(
                                     "ssh-ed25519", "SHA256:Zq3vJ1mJ5o0m7i2cN1pXlU0v8q1kY6m3aQ2bB9sT0hE", "ann@desk"),
                             new LocalSshSettings.AgentKey(
                                     "ssh-rsa", "SHA256:0b9sT0hEZq3vJ1mJ5o0m7i2cN1pXlU0v8q1kY6m3aQ2", "ann@old")));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {
                     window.session.openNew(
@@ -447,10 +447,10 @@ class PageStatesIT {
         recipe.assertShows("router-leases", "192.168.1.150");
     }
 
-    private static FakeWorkbench withDevicesOnLan() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.networkScanner = (targets, nodes, progress) -> UiSamples.occupancy();
-        return workbench;
+    private static FakeAdapters withDevicesOnLan() {
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.networkScanner = (targets, nodes, progress) -> UiSamples.occupancy();
+        return adapters;
     }
 
     @Test
@@ -459,11 +459,11 @@ class PageStatesIT {
                 "nodes-findings",
                 PageId.NODES,
                 () -> {
-                    FakeWorkbench workbench = withPreflightReport(UiSamples.reportWithFindings());
-                    workbench.hosts.problems.put(
+                    FakeAdapters adapters = withPreflightReport(UiSamples.reportWithFindings());
+                    adapters.hosts.problems.put(
                             "192.168.1.11",
                             Problem.blocking(ProblemCode.SSH_REFUSED, Map.of("host", "192.168.1.11", "port", "22")));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {
                     window.session.openNew(UiSamples.draft());
@@ -483,10 +483,9 @@ class PageStatesIT {
                 "review-continued",
                 PageId.REVIEW,
                 () -> {
-                    FakeWorkbench workbench = withoutPasswords(Optional.empty());
-                    workbench.journals.put(
-                            "home", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(9))));
-                    return workbench;
+                    FakeAdapters adapters = withoutPasswords(Optional.empty());
+                    adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW.minus(Duration.ofMinutes(9))));
+                    return adapters;
                 },
                 window -> {
                     layOut(window);
@@ -514,15 +513,15 @@ class PageStatesIT {
                 });
     }
 
-    private static FakeWorkbench withoutPasswords(Optional<java.time.Instant> built) {
-        FakeWorkbench workbench = withPinnedHostKeys();
-        workbench.practice = false;
-        workbench.saved.add(UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
-        workbench.listed.add(
+    private static FakeAdapters withoutPasswords(Optional<java.time.Instant> built) {
+        FakeAdapters adapters = withPinnedHostKeys();
+        adapters.practice = false;
+        adapters.saved.add(UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
+        adapters.listed.add(
                 new StoredCluster("home", UiSamples.NOW.minus(Duration.ofMinutes(12)), built, 3, Optional.empty()));
-        workbench.accessProblem = Optional.of(
+        adapters.accessProblem = Optional.of(
                 Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin")));
-        return workbench;
+        return adapters;
     }
 
     @Test
@@ -531,18 +530,18 @@ class PageStatesIT {
                 "cluster-copies",
                 PageId.CLUSTER,
                 () -> {
-                    FakeWorkbench workbench = withPinnedHostKeys();
-                    workbench.practice = false;
-                    workbench.saved.add(UiSamples.draft()
+                    FakeAdapters adapters = withPinnedHostKeys();
+                    adapters.practice = false;
+                    adapters.saved.add(UiSamples.draft()
                             .withPlatform(ClusterDraft.Platform.empty()
                                     .withGit(new ClusterDraft.Git("ssh", "git@github.com:ann/home.git", "", "", ""))));
-                    workbench.listed.add(new StoredCluster(
+                    adapters.listed.add(new StoredCluster(
                             "home",
                             UiSamples.NOW.minus(Duration.ofMinutes(12)),
                             Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
                             3,
                             Optional.empty()));
-                    workbench.replicaIncreases = List.of(
+                    adapters.replicaIncreases = List.of(
                             new ReplicaIncrease(
                                     ReplicaIncrease.Target.POSTGRES,
                                     List.of(new ReplicaIncrease.LineEdit(
@@ -555,7 +554,7 @@ class PageStatesIT {
                                             "defaultReplicaCount: 2",
                                             "defaultReplicaCount: 3"))),
                             new ReplicaIncrease(ReplicaIncrease.Target.ARGOCD, List.of()));
-                    workbench.journals.put(
+                    adapters.journals.put(
                             "home",
                             List.of(new JournalEntry(
                                     1,
@@ -567,7 +566,7 @@ class PageStatesIT {
                                                     StepId.of("node1/connect"),
                                                     StepId.of("cluster/vip"),
                                                     StepId.of("cluster/verify"))))));
-                    return workbench;
+                    return adapters;
                 },
                 window -> {
                     layOut(window);
@@ -578,17 +577,17 @@ class PageStatesIT {
         state.assertEnabled("copies-argocd-push");
     }
 
-    private static FakeWorkbench withPreflightReport(Preflight.Report report) {
-        FakeWorkbench workbench = withPinnedHostKeys();
-        workbench.preflight = spec -> report;
-        return workbench;
+    private static FakeAdapters withPreflightReport(Preflight.Report report) {
+        FakeAdapters adapters = withPinnedHostKeys();
+        adapters.preflight = spec -> report;
+        return adapters;
     }
 
-    private static FakeWorkbench withPinnedHostKeys() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        workbench.practice = true;
-        return workbench;
+    private static FakeAdapters withPinnedHostKeys() {
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.practice = true;
+        return adapters;
     }
 
     /** Applies CSS and layout, so that the page's controls can be looked up by id. */
@@ -607,9 +606,9 @@ class PageStatesIT {
                 name,
                 PageId.REVIEW,
                 () -> {
-                    FakeWorkbench workbench = withPinnedHostKeys();
-                    workbench.practice = false;
-                    return workbench;
+                    FakeAdapters adapters = withPinnedHostKeys();
+                    adapters.practice = false;
+                    return adapters;
                 },
                 window -> {
                     window.session.openNew(UiSamples.draft()
@@ -622,11 +621,11 @@ class PageStatesIT {
     }
 
     private static PageState screenshot(
-            String name, PageId page, Supplier<FakeWorkbench> workbench, Consumer<SessionFixture> prepare) {
+            String name, PageId page, Supplier<FakeAdapters> adapters, Consumer<SessionFixture> prepare) {
         return SessionFixture.screenshot(
                 name,
                 page,
-                workbench.get(),
+                adapters.get(),
                 prepare.andThen(window -> window.session.view().requestFocus()));
     }
 }

@@ -24,8 +24,8 @@ import dev.hearth.port.DnsApi.DnsZone;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup.NameServer;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeKeychain;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.SessionFixture;
@@ -59,7 +59,7 @@ class PlatformPageStatesIT {
                 "certificates-empty",
                 PageId.CERTIFICATES,
                 Platform.empty(),
-                workbench -> {},
+                adapters -> {},
                 window -> assertEquals(
                         "home.arpa",
                         ((TextInputControl) window.session.view().lookup("#certificates-domain")).getPromptText()));
@@ -71,7 +71,7 @@ class PlatformPageStatesIT {
                 "certificates-left-out",
                 PageId.CERTIFICATES,
                 Platform.empty().withScope("control-plane"),
-                workbench -> {},
+                adapters -> {},
                 window -> {});
         state.assertProblems();
         state.assertDisabled("certificates-domain");
@@ -90,7 +90,7 @@ class PlatformPageStatesIT {
                         .withServices(List.of(
                                 new Service("nas", "192.168.1.5", "5001", "https"),
                                 new Service("printer", "192.168.1.6", "80", ""))),
-                workbench -> {},
+                adapters -> {},
                 window -> type(window, "#certificates-credential", "c2VjcmV0"));
         state.assertProblems();
         state.assertShows("provider-permission", "grant hearth zonesub TXT");
@@ -103,7 +103,7 @@ class PlatformPageStatesIT {
                 "certificates-rehearsing",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
-                workbench -> workbench.dnsCredentialTests = (rehearsal, watcher) -> {
+                adapters -> adapters.dnsCredentialTests = (rehearsal, watcher) -> {
                     watcher.onPoll(
                             List.of(
                                     new ServerPropagation(FIRST, Duration.ofMillis(3200)),
@@ -130,7 +130,7 @@ class PlatformPageStatesIT {
                 "certificates-rehearsed",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
-                workbench -> workbench.dnsCredentialTests = (rehearsal, watcher) -> new Result(
+                adapters -> adapters.dnsCredentialTests = (rehearsal, watcher) -> new Result(
                         new DnsZone("Z1", "example.com"),
                         List.of(
                                 new ServerPropagation(FIRST, Duration.ofMillis(3200)),
@@ -150,7 +150,7 @@ class PlatformPageStatesIT {
                 "certificates-failed",
                 PageId.CERTIFICATES,
                 Platform.empty().withCertificates(ROUTE53),
-                workbench -> workbench.dnsCredentialTests = (rehearsal, watcher) -> {
+                adapters -> adapters.dnsCredentialTests = (rehearsal, watcher) -> {
                     throw Problem.blocking(
                                     ProblemCode.DNS_CREDENTIAL_FORBIDDEN,
                                     Map.of(
@@ -173,7 +173,7 @@ class PlatformPageStatesIT {
                 "review-unchecked",
                 PageId.REVIEW,
                 Platform.empty().withScope("control-plane"),
-                workbench -> {},
+                adapters -> {},
                 window -> {
                     window.session
                             .draft()
@@ -193,7 +193,7 @@ class PlatformPageStatesIT {
                 "git-empty",
                 PageId.GIT,
                 Platform.empty(),
-                workbench -> {},
+                adapters -> {},
                 window ->
                         assertFalse(window.session.view().lookup("#git-writes").isVisible()));
     }
@@ -204,7 +204,7 @@ class PlatformPageStatesIT {
                 "git-filled",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
-                workbench -> {},
+                adapters -> {},
                 window -> click(window, "#deploy-key-show"));
         state.assertShows("deploy-key", "ssh-ed25519");
     }
@@ -212,7 +212,7 @@ class PlatformPageStatesIT {
     @Test
     void gitPromptsForUnknownHostKey() {
         PageState state =
-                screenshot("git-host-key", PageId.GIT, Platform.empty().withGit(SSH), workbench -> {}, window -> {
+                screenshot("git-host-key", PageId.GIT, Platform.empty().withGit(SSH), adapters -> {}, window -> {
                     click(window, "#git-test");
                     window.readyForScreenshot =
                             () -> window.session.view().lookup("#git-test-result .h-running") != null;
@@ -227,14 +227,14 @@ class PlatformPageStatesIT {
                 "git-foreign",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
-                workbench -> {
-                    workbench.hosts.pinned.add("github.com");
-                    workbench.git.heads.putAll(Map.of(
+                adapters -> {
+                    adapters.hosts.pinned.add("github.com");
+                    adapters.git.heads.putAll(Map.of(
                             "main",
                             "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213",
                             "dev",
                             "99887766554433221100ffeeddccbbaa99887766"));
-                    workbench.git.files.putAll(
+                    adapters.git.files.putAll(
                             Map.of("src/Main.java", "", "pom.xml", "", "README.md", "", ".gitignore", ""));
                 },
                 window -> {
@@ -252,10 +252,10 @@ class PlatformPageStatesIT {
                 "git-own-branch",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
-                workbench -> {
-                    workbench.hosts.pinned.add("github.com");
-                    workbench.git.heads.putAll(Map.of("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213"));
-                    workbench.git.files.put("src/Main.java", "");
+                adapters -> {
+                    adapters.hosts.pinned.add("github.com");
+                    adapters.git.heads.putAll(Map.of("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213"));
+                    adapters.git.files.put("src/Main.java", "");
                 },
                 window -> {
                     click(window, "#git-test");
@@ -272,7 +272,7 @@ class PlatformPageStatesIT {
                 "git-tested",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
-                workbench -> workbench.hosts.pinned.add("github.com"),
+                adapters -> adapters.hosts.pinned.add("github.com"),
                 window -> click(window, "#git-test"));
         state.assertProblems();
         state.assertStatus("git-test-result", "h-done");
@@ -284,9 +284,9 @@ class PlatformPageStatesIT {
                 "git-host-key-changed",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
-                workbench -> {
-                    workbench.hosts.pinned.add("github.com");
-                    workbench.git.problem = Optional.of(Problem.blocking(
+                adapters -> {
+                    adapters.hosts.pinned.add("github.com");
+                    adapters.git.problem = Optional.of(Problem.blocking(
                                     ProblemCode.GIT_HOST_KEY_CHANGED,
                                     Map.of(
                                             "host",
@@ -308,9 +308,9 @@ class PlatformPageStatesIT {
                 "git-refused-key",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
-                workbench -> {
-                    workbench.hosts.pinned.add("github.com");
-                    workbench.git.problem = Optional.of(Problem.blocking(
+                adapters -> {
+                    adapters.hosts.pinned.add("github.com");
+                    adapters.git.problem = Optional.of(Problem.blocking(
                                     ProblemCode.GIT_REFUSED,
                                     Map.of("host", "github.com", "url", SSH.location(), "credential", "the deploy key"))
                             .withDetail("Permission denied (publickey)."));
@@ -327,7 +327,7 @@ class PlatformPageStatesIT {
                 "git-folder",
                 PageId.GIT,
                 Platform.empty().withGit(new Git("folder", "~/home-cluster", "", "", "")),
-                workbench -> {},
+                adapters -> {},
                 window -> assertTrue(window.session.view().lookup("#git-writes").isVisible()));
     }
 
@@ -338,7 +338,7 @@ class PlatformPageStatesIT {
                 "git-failed",
                 PageId.GIT,
                 Platform.empty().withGit(https),
-                workbench -> workbench.git.problem = Optional.of(Problem.blocking(
+                adapters -> adapters.git.problem = Optional.of(Problem.blocking(
                         ProblemCode.GIT_REFUSED,
                         Map.of(
                                 "host",
@@ -359,7 +359,7 @@ class PlatformPageStatesIT {
     @Test
     void recoveryShowsEmptyForm() {
         PageState state =
-                screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), workbench -> {}, window -> {});
+                screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), adapters -> {}, window -> {});
         state.assertProblems(ProblemCode.FIELD_EMPTY, ProblemCode.KIT_KEPT_NOWHERE);
     }
 
@@ -369,7 +369,7 @@ class PlatformPageStatesIT {
                 "recovery-weak",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "", "/mnt/stick/old.kit.age")),
-                workbench -> workbench.recoveryKits.passphrases.put(Path.of("/mnt/stick/old.kit.age"), "x"),
+                adapters -> adapters.recoveryKits.passphrases.put(Path.of("/mnt/stick/old.kit.age"), "x"),
                 window -> {
                     type(window, "#recovery-passphrase", "hearth123");
                     type(window, "#recovery-repeat", "hearth12");
@@ -389,7 +389,7 @@ class PlatformPageStatesIT {
                 "recovery-filled",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
-                workbench -> {},
+                adapters -> {},
                 window -> {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
                     type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
@@ -404,7 +404,7 @@ class PlatformPageStatesIT {
                 "recovery-there",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
-                workbench -> workbench.recoveryKits.passphrases.put(
+                adapters -> adapters.recoveryKits.passphrases.put(
                         Path.of("~/hearth-home.kit.age"), "lantern-orbit-mussel-thirteen"),
                 window -> {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
@@ -423,7 +423,7 @@ class PlatformPageStatesIT {
                 PageId.RECOVERY,
                 Platform.empty()
                         .withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "/mnt/stick/old.kit.age")),
-                workbench -> workbench.recoveryKits.passphrases.put(Path.of("~/hearth-home.kit.age"), "forgotten"),
+                adapters -> adapters.recoveryKits.passphrases.put(Path.of("~/hearth-home.kit.age"), "forgotten"),
                 window -> {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
                     type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
@@ -458,9 +458,9 @@ class PlatformPageStatesIT {
                 "review-platform",
                 PageId.REVIEW,
                 platform,
-                workbench -> {
-                    workbench.keychain = keychain;
-                    workbench.hosts.pinned.add("github.com");
+                adapters -> {
+                    adapters.keychain = keychain;
+                    adapters.hosts.pinned.add("github.com");
                 },
                 window -> {});
         state.assertShows("review-domain", "*.home.example.com", "192.168.1.201");
@@ -486,13 +486,13 @@ class PlatformPageStatesIT {
             String name,
             PageId page,
             Platform platform,
-            Consumer<FakeWorkbench> setUp,
+            Consumer<FakeAdapters> setUp,
             Consumer<SessionFixture> prepare) {
-        FakeWorkbench workbench = new FakeWorkbench();
-        setUp.accept(workbench);
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        workbench.practice = true;
-        return SessionFixture.screenshot(name, page, workbench, window -> {
+        FakeAdapters adapters = new FakeAdapters();
+        setUp.accept(adapters);
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.practice = true;
+        return SessionFixture.screenshot(name, page, adapters, window -> {
             window.session.openNew(UiSamples.draft().withPlatform(platform));
             for (int i = 0;
                     i < PageId.values().length

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.i18n.Texts;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.support.memory.InMemoryPreferencesStore;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -40,7 +40,7 @@ class PracticeMenuIT {
 
     @Test
     void keepsRealDraftDuringPractice() {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             WizardSession realSession = app.window().session();
             Fx.run(() -> {
                 realSession.openNew(UiSamples.draft());
@@ -65,7 +65,7 @@ class PracticeMenuIT {
 
     @Test
     void badgeShowsNumberOfActiveFaults() {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
             assertEquals("Practice", badgeText(app));
             choose(app, "mishap-vip-taken");
@@ -83,7 +83,7 @@ class PracticeMenuIT {
     @Test
     void guideTextFitsSmallestWindow() {
         Texts german = Texts.forLocale(Locale.GERMAN);
-        try (AppFixture app = new AppFixture(new FakeWorkbench(), new InMemoryPreferencesStore(), german)) {
+        try (AppFixture app = new AppFixture(new FakeAdapters(), new InMemoryPreferencesStore(), german)) {
             app.startPractice();
             WizardViewModel wizard = app.window().session().wizard();
             // Every step then shows a summary line.
@@ -108,7 +108,7 @@ class PracticeMenuIT {
 
     @Test
     void dnsCredentialFaultFillsInCredential() {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
             choose(app, "mishap-dns-key-read-only");
             assertEquals(
@@ -135,10 +135,10 @@ class PracticeMenuIT {
 
     @Test
     void acmeRateLimitFaultIsHitDuringBuild() throws Exception {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
             choose(app, "mishap-acme-rate-limit");
-            Workbench.PreparedPlan prepared = app.plan();
+            PreparedPlan prepared = app.plan();
             Fx.run(() -> app.window().session().startRun(prepared));
             awaitGuideNamesProblem(app, "ACME rate limit reached for home.example.com");
             fire(app, "story-mend");
@@ -148,7 +148,7 @@ class PracticeMenuIT {
 
     @Test
     void gitHostKeyFaultConfiguresRepository() {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
             choose(app, "mishap-git-host-key-changed");
             assertEquals(
@@ -180,12 +180,12 @@ class PracticeMenuIT {
 
     @Test
     void leavingPracticeCancelsRun() throws Exception {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             WizardSession realSession = app.window().session();
             app.startPractice();
             WizardSession practiceSession = app.window().session();
             app.clock.pauseIn("node2/join-server", 3);
-            Workbench.PreparedPlan prepared = app.plan();
+            PreparedPlan prepared = app.plan();
             Fx.run(() -> practiceSession.startRun(prepared));
             Fx.await("the second server joins", app.clock::isPausedAndIdle);
             choose(app, "practice-leave");
@@ -196,11 +196,11 @@ class PracticeMenuIT {
 
     @Test
     void closesWindowDuringPracticeRunWithoutConfirmation() throws Exception {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.startPractice();
             assertEquals(null, Fx.get(() -> app.scene().lookup("#saved")), "nothing of it is kept");
             app.clock.pauseIn("node2/join-server", 3);
-            Workbench.PreparedPlan prepared = app.plan();
+            PreparedPlan prepared = app.plan();
             Fx.run(() -> app.window().session().startRun(prepared));
             Fx.await("the second server joins", app.clock::isPausedAndIdle);
             List<String> closed = new CopyOnWriteArrayList<>();

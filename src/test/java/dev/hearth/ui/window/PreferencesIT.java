@@ -15,7 +15,7 @@ import dev.hearth.support.memory.InMemoryPreferencesStore;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -45,7 +45,7 @@ class PreferencesIT {
 
     @Test
     void appliesAndSavesChangesImmediately() {
-        try (AppFixture app = new AppFixture(new FakeWorkbench(), preferencesStore)) {
+        try (AppFixture app = new AppFixture(new FakeAdapters(), preferencesStore)) {
             app.keyboard.press(KeyCode.CONTROL, KeyCode.COMMA);
             assertEquals("preferences-theme", app.keyboard.focusedId());
             assertEquals(
@@ -79,7 +79,7 @@ class PreferencesIT {
     @Test
     void userThemeOverridesSystemTheme() {
         preferencesStore.save(UserPreferences.DEFAULTS.withTheme(UserPreferences.ThemeChoice.DARK));
-        try (AppFixture app = new AppFixture(new FakeWorkbench(), preferencesStore)) {
+        try (AppFixture app = new AppFixture(new FakeAdapters(), preferencesStore)) {
             assertEquals(Theme.DARK, Fx.get(() -> Theme.of(app.scene())), "the desk itself is light");
             Fx.run(() -> app.window().setSystemTheme(Theme.LIGHT));
             assertEquals(Theme.DARK, Fx.get(() -> Theme.of(app.scene())));
@@ -95,7 +95,7 @@ class PreferencesIT {
     void showsRestartNoticeAfterDataFolderChange() {
         for (Theme theme : Theme.values()) {
             preferencesStore.save(UserPreferences.DEFAULTS);
-            try (AppFixture app = new AppFixture(new FakeWorkbench(), preferencesStore)) {
+            try (AppFixture app = new AppFixture(new FakeAdapters(), preferencesStore)) {
                 app.desktop.chosenPath = Optional.of(Path.of("/srv/hearth"));
                 Fx.run(() -> app.window().showPreferences());
                 choose(app, "theme", theme.ordinal() + 1);
@@ -134,7 +134,7 @@ class PreferencesIT {
                 return Path.of("~");
             }
         };
-        try (AppFixture app = new AppFixture(new FakeWorkbench(), store)) {
+        try (AppFixture app = new AppFixture(new FakeAdapters(), store)) {
             assertTrue(Fx.get(() -> app.scene()
                             .lookup("#preferences-dialog")
                             .lookupAll(".h-problem")

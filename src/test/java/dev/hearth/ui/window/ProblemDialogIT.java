@@ -10,7 +10,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -39,7 +39,7 @@ class ProblemDialogIT {
 
     @Test
     void showsInternalErrorOnceAndContinues() {
-        try (AppFixture app = new AppFixture(new FakeWorkbench())) {
+        try (AppFixture app = new AppFixture(new FakeAdapters())) {
             app.keyboard.tabTo("welcome-open-file");
             Fx.run(() -> app.window().showProblem(fault("7QK2-M0ZD")));
             Fx.run(() -> app.window().showProblem(fault("0000-0000")));
@@ -58,7 +58,7 @@ class ProblemDialogIT {
 
     @Test
     void showsSaveErrorOnlyWhileUnsaved() {
-        FakeWorkbench fullDisk = new FakeWorkbench();
+        FakeAdapters fullDisk = new FakeAdapters();
         fullDisk.storeProblem = Optional.of(Problem.blocking(
                         ProblemCode.STORE_UNWRITABLE,
                         Map.of("path", "/home/robin/.local/share/hearth/clusters/home/draft.yaml"))

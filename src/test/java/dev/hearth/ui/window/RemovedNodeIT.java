@@ -4,16 +4,17 @@ package dev.hearth.ui.window;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.AcceptedRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.simulator.clock.FastForwardClock;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.Autosave;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.cluster.ClusterViewModel;
@@ -34,37 +35,42 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a window whose plan still contains a removed node does not join that node again. */
 class RemovedNodeIT {
-    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    private final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     private final FakeFxThread fxThread = new FakeFxThread();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final Autosave autosave =
-            new Autosave(workbench.clusters(), draft, fxThread, (delay, task) -> () -> {}, problem -> {});
+            new Autosave(adapters.clusters(), draft, fxThread, (delay, task) -> () -> {}, problem -> {});
     private final PageContext context =
-            new PageContext(workbench, draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, workbench.clock());
-    private final ClusterViewModel cluster = new ClusterViewModel(context, (delay, task) -> () -> {}, () -> 0.5);
-    private final MaintenanceViewModel maintenance = new MaintenanceViewModel(context, cluster);
+            new PageContext(draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, adapters.clock());
+    private final ClusterViewModel cluster =
+            new ViewModelFactory(adapters).cluster(context, (delay, task) -> () -> {}, () -> 0.5);
+    private final MaintenanceViewModel maintenance = new ViewModelFactory(adapters).maintenance(context, cluster);
     private final RunViewModel run =
-            new RunViewModel(workbench, draft, Texts.forLocale(Locale.ENGLISH), workbench.clock(), fxThread);
+            new ViewModelFactory(adapters).run(draft, Texts.forLocale(Locale.ENGLISH), adapters.clock(), fxThread);
     private final BlockingQueue<Boolean> outcomes = new LinkedBlockingQueue<>();
 
     /** Builds the cluster and opens its page. */
     private ClusterSpec buildAndOpenCluster() throws Exception {
-        ClusterDraft first = workbench
-                .initialDraft()
+        ClusterDraft first = adapters.initialDraft()
                 .withPlatform(ClusterDraft.Platform.empty().withScope("control-plane"));
         ClusterDraft.Node fourth = new ClusterDraft.Node("node4", "192.168.5.14", "", "", "", ClusterDraft.Ssh.empty());
         ClusterDraft plan = first.withNodes(
                 Stream.concat(first.nodes().stream(), Stream.of(fourth)).toList());
-        ClusterSpec spec = workbench.check(plan).spec();
+        ClusterSpec spec = ClusterDraftValidator.validate(plan).spec();
         for (NodeSpec node : spec.nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
-        workbench.clusters().create(plan);
+        adapters.clusters().create(plan);
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
-                        .start(workbench.prepare(spec), RunEvent.Mode.APPLY, entry -> {}, line -> {})
+                adapters.useCases()
+                        .runPlan()
+                        .start(
+                                adapters.useCases().buildCluster().plan(spec),
+                                RunEvent.Mode.APPLY,
+                                entry -> {},
+                                line -> {})
                         .await());
         maintenance.onStart(prepared -> {
             draft.preparedProperty().set(Optional.of(prepared));
@@ -88,7 +94,7 @@ class RemovedNodeIT {
     @AfterEach
     void tearDown() {
         fxThread.run(cluster::onLeave);
-        workbench.close();
+        adapters.close();
         fxThread.close();
         background.shutdown();
     }
@@ -100,7 +106,7 @@ class RemovedNodeIT {
         autosave.flush();
         assertEquals(
                 List.of("node1", "node2", "node4"),
-                names(workbench.clusters().load(draft.get().name())));
+                names(adapters.clusters().load(draft.get().name())));
     }
 
     private static List<String> names(ClusterDraft clusterDraft) {
@@ -110,17 +116,18 @@ class RemovedNodeIT {
     @Test
     void reloadsDraftAndRejectsStalePlanAfterRemovalByCli() throws Exception {
         ClusterSpec spec = buildAndOpenCluster();
-        PreparedPlan older = workbench.operations().repair(spec);
+        PreparedPlan older = adapters.useCases().repairCluster().plan(spec);
         fxThread.run(() -> {
             draft.preparedProperty().set(Optional.of(older));
             run.preload(older);
         });
-        PreparedPlan removal = workbench
-                .operations()
-                .removeNode(spec, spec.nodes().get(2), new AcceptedRisks(true, false), Optional.empty());
+        PreparedPlan removal = adapters.useCases()
+                .removeNode()
+                .plan(spec, spec.nodes().get(2), new AcceptedRisks(true, false), Optional.empty());
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(removal, RunEvent.Mode.APPLY, entry -> {}, line -> {})
                         .await());
         fxThread.run(() -> {
@@ -135,7 +142,7 @@ class RemovedNodeIT {
     @Test
     void reloadsDraftWhenRemovalFailsAfterNodeLeft() throws Exception {
         buildAndOpenCluster();
-        workbench.homelab().setPower("node4", false);
+        adapters.homelab().setPower("node4", false);
         fxThread.run(() -> maintenance.openAndConfirm(OperationType.REMOVAL, "node3", "node3", true));
         assertFalse(outcomes.take());
         assertDraftReloaded();

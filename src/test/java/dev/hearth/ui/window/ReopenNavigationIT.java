@@ -9,7 +9,7 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
@@ -37,13 +37,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ReopenNavigationIT {
     @Test
     void missingSecretButtonFocusesPassphraseField() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
-        workbench.accessProblem =
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        adapters.accessProblem =
                 Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
-        workbench.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        adapters.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         click(stage, "#open-home");
@@ -55,9 +55,9 @@ class ReopenNavigationIT {
 
     @Test
     void reopensDraftOnNodesPage() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         click(stage, "#open-attic");
@@ -67,14 +67,14 @@ class ReopenNavigationIT {
 
     @Test
     void doesNotOpenAnotherDraftWhileChangesCannotBeSaved() {
-        FakeWorkbench workbench = new FakeWorkbench();
+        FakeAdapters adapters = new FakeAdapters();
         ClusterDraft typed = UiSamples.draft().withAccepted(Set.of("node1/res.mem"));
         Fx.run(() -> {
-            WizardSession session = SessionFixture.create(workbench).session;
+            WizardSession session = SessionFixture.create(adapters).session;
             session.openNew(UiSamples.draft());
             session.wizard().navigateTo(PageId.WELCOME);
             session.draft().set(typed);
-            workbench.storeProblem =
+            adapters.storeProblem =
                     Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
             session.openNew(UiSamples.draft().withName("cabin"));
             assertEquals(typed, session.draft().get());
@@ -84,10 +84,10 @@ class ReopenNavigationIT {
                     session.wizard().visibleProblems().stream()
                             .map(Problem::code)
                             .toList());
-            workbench.storeProblem = Optional.empty();
+            adapters.storeProblem = Optional.empty();
             session.openNew(UiSamples.draft().withName("cabin"));
             assertEquals("cabin", session.draft().get().name());
-            assertTrue(workbench.saved.contains(typed));
+            assertTrue(adapters.saved.contains(typed));
             assertEquals(
                     List.of(), session.wizard().page(PageId.WELCOME).problems().getValue());
         });
@@ -95,13 +95,13 @@ class ReopenNavigationIT {
 
     @Test
     void reopensInterruptedBuildOnReviewWithLinkToMissingSecret() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
-        workbench.journals.put("attic", UiSamples.interruptedRun(UiSamples.NOW));
-        workbench.accessProblem =
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
+        adapters.journals.put("attic", UiSamples.interruptedRun(UiSamples.NOW));
+        adapters.accessProblem =
                 Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
-        workbench.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        adapters.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         click(stage, "#open-attic");
@@ -115,7 +115,7 @@ class ReopenNavigationIT {
                     Fx.get(() -> stage.getScene().getFocusOwner().getId()));
             click(stage, "#step-review");
         }
-        workbench.accessProblem = Optional.empty();
+        adapters.accessProblem = Optional.empty();
         click(stage, "#review-again");
         assertEquals("C_ontinue: 19 changes left", ((Labeled) stage.getScene().lookup("#next")).getText());
         Fx.run(stage::close);
@@ -123,7 +123,7 @@ class ReopenNavigationIT {
 
     @Test
     void problemCountOpensListWhoseItemsFocusTheirFields() {
-        SessionFixture window = Fx.get(() -> SessionFixture.create(new FakeWorkbench()));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(new FakeAdapters()));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> window.session.openNew(UiSamples.conflictingDraft()));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.Cidr;
@@ -25,7 +26,7 @@ import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.page.nodes.ssh.NodeSecrets;
 import dev.hearth.ui.page.recovery.RecoveryViewModel;
 import dev.hearth.ui.page.review.ReviewViewModel;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
@@ -42,13 +43,13 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the pages' view models together, without a toolkit or threads. */
 class WizardJourneyTest {
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final PageContext context = new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
-    private final NetworkViewModel network = new NetworkViewModel(context);
-    private final NodesViewModel nodes = new NodesViewModel(context);
-    private final ReviewViewModel review = new ReviewViewModel(context);
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final PageContext context =
+            new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
+    private final NetworkViewModel network = new ViewModelFactory(adapters).network(context);
+    private final NodesViewModel nodes = new ViewModelFactory(adapters).nodes(context);
+    private final ReviewViewModel review = new ViewModelFactory(adapters).review(context);
     private final WizardViewModel wizard = new WizardViewModel(draft, List.of(network, nodes, review));
 
     WizardJourneyTest() {
@@ -65,7 +66,7 @@ class WizardJourneyTest {
 
     @Test
     void recognisesFritzBoxBySubnet() {
-        workbench.network.interfaces = List.of(new LocalInterface(
+        adapters.network.interfaces = List.of(new LocalInterface(
                 "eth0", Ipv4.of("192.168.178.34"), Cidr.of("192.168.178.0/24"), Ipv4.of("192.168.178.1")));
         draft.open(ClusterDraft.empty());
         wizard.restart(PageId.NETWORK);
@@ -152,7 +153,7 @@ class WizardJourneyTest {
     @Test
     void reportsIpConflictUntilUserAcceptsIt() {
         draft.set(UiSamples.draft());
-        workbench.networkScanner = (targets, nodes, progress) -> {
+        adapters.networkScanner = (targets, nodes, progress) -> {
             assertEquals(253, targets.size());
             assertEquals(
                     List.of("node1", "node2", "node3"),
@@ -246,7 +247,7 @@ class WizardJourneyTest {
     void cancelledScanKeepsEarlierResults() {
         draft.set(UiSamples.draft());
         draft.occupancyProperty().set(UiSamples.occupancy());
-        workbench.networkScanner = (targets, nodes, progress) -> {
+        adapters.networkScanner = (targets, nodes, progress) -> {
             progress.accept(7);
             assertEquals(7, network.scan().stateProperty().get().done());
             network.scan().toggleScan();
@@ -262,7 +263,7 @@ class WizardJourneyTest {
     void queriesDhcpLeasesOnlyFromNodesAndWorkstation() {
         draft.set(UiSamples.draft());
         draft.occupancyProperty().set(UiSamples.occupancy());
-        workbench.networkScanner = (targets, nodes, progress) -> {
+        adapters.networkScanner = (targets, nodes, progress) -> {
             assertEquals(
                     List.of("192.168.1.1", "192.168.1.11", "192.168.1.12", "192.168.1.13"),
                     targets.stream().map(Ipv4::toString).toList());
@@ -284,7 +285,7 @@ class WizardJourneyTest {
     @Test
     void endsScanOnUnexpectedException() {
         draft.set(UiSamples.draft());
-        workbench.networkScanner = (targets, nodes, progress) -> {
+        adapters.networkScanner = (targets, nodes, progress) -> {
             throw new IllegalStateException("a fault");
         };
         assertThrows(IllegalStateException.class, network.scan()::toggleScan);
@@ -326,12 +327,12 @@ class WizardJourneyTest {
     @Test
     void repeatsDryRunWhenKeychainSecretsArriveLate() {
         toReview();
-        int dryRuns = workbench.prepareCount;
+        int dryRuns = adapters.prepareCount;
         draft.keychainStateProperty().set(new KeychainState(true, 1, Optional.empty()));
-        assertEquals(dryRuns + 1, workbench.prepareCount);
+        assertEquals(dryRuns + 1, adapters.prepareCount);
         wizard.goToReached(PageId.NETWORK);
         draft.keychainStateProperty().set(new KeychainState(true, 2, Optional.empty()));
-        assertEquals(dryRuns + 1, workbench.prepareCount, "nobody sees it");
+        assertEquals(dryRuns + 1, adapters.prepareCount, "nobody sees it");
     }
 
     @Test
@@ -351,7 +352,7 @@ class WizardJourneyTest {
 
     @Test
     void doesNotTreatMissingSecretsOfExistingClusterAsErrors() {
-        RecoveryViewModel recovery = new RecoveryViewModel(context);
+        RecoveryViewModel recovery = new ViewModelFactory(adapters).recovery(context);
         WizardViewModel fullWizard = new WizardViewModel(draft, List.of(network, recovery, review));
         draft.set(UiSamples.draft());
         fullWizard.reopen(List.of(PageId.NETWORK, PageId.RECOVERY), PageId.REVIEW);
@@ -386,17 +387,17 @@ class WizardJourneyTest {
         var prompt = nodes.hostKeyCheck().promptProperty().get().orElseThrow();
         assertEquals(3, prompt.keys().size());
         prompt.answer().accept(false);
-        assertTrue(workbench.hosts.pinned.isEmpty());
+        assertTrue(adapters.hosts.pinned.isEmpty());
         nodes.runPreflight(() -> {});
         nodes.hostKeyCheck().promptProperty().get().orElseThrow().answer().accept(true);
-        assertEquals(3, workbench.hosts.pinned.size());
+        assertEquals(3, adapters.hosts.pinned.size());
         assertTrue(nodes.preflight().isResultCurrent());
     }
 
     @Test
     void findingsBlockBuildUntilAccepted() {
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        workbench.preflight = spec -> new Preflight.Report(
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.preflight = spec -> new Preflight.Report(
                 UiSamples.NOW,
                 UiSamples.reportWithFindings().findings().stream()
                         .filter(finding -> finding.check().equals("res.disk"))
@@ -416,14 +417,14 @@ class WizardJourneyTest {
         draft.set(UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "password", "", "password", "")));
         nodes.secrets().enter(NodeSecrets.Kind.SUDO, "canary-1234");
         nodes.onLeave();
-        assertEquals(3, workbench.secrets.size());
+        assertEquals(3, adapters.secrets.size());
         assertFalse(draft.get().toString().contains("canary"));
     }
 
     @Test
     void reportsConnectionFailureAtItsNode() {
-        workbench.hosts.pinned.add("192.168.1.11");
-        workbench.hosts.problems.put(
+        adapters.hosts.pinned.add("192.168.1.11");
+        adapters.hosts.problems.put(
                 "192.168.1.11",
                 Problem.blocking(ProblemCode.SSH_REFUSED, Map.of("host", "192.168.1.11", "port", "22")));
         draft.set(UiSamples.conflictingDraft());
@@ -471,21 +472,21 @@ class WizardJourneyTest {
 
     @Test
     void reviewReportsPlanningFailureAndRetries() {
-        workbench.planProblem =
+        adapters.planProblem =
                 Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         toReview();
         assertEquals(ReviewViewModel.Phase.FAILED, review.stateProperty().get().phase());
         assertEquals(
                 ProblemCode.MIRROR_UNREACHABLE,
                 review.problems().getValue().getFirst().code());
-        workbench.planProblem = Optional.empty();
+        adapters.planProblem = Optional.empty();
         review.startDryRun();
         assertEquals(
                 ReviewViewModel.Phase.FINISHED, review.stateProperty().get().phase());
     }
 
     private void toReview() {
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         draft.set(UiSamples.draft());
         wizard.next();
         wizard.next();

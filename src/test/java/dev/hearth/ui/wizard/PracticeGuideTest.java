@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.practice.InjectableFault;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.ui.Workbench.InjectableFault;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.KeychainState;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.wizard.PracticeGuide.Phase;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ class PracticeGuideTest {
     private final InjectableFault vipFault = new StubFault("vip-taken");
     private final InjectableFault slowJoinFault = new StubFault("slow-join");
     private final ObjectProperty<List<Problem>> clusterProblems = new SimpleObjectProperty<>(List.of());
-    private final DraftModel draft = new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty());
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final WizardViewModel wizard = new WizardViewModel(
             draft,
             List.of(

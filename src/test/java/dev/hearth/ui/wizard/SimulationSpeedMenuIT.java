@@ -3,9 +3,9 @@ package dev.hearth.ui.wizard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.practice.SimulationSpeed;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.SimulationSpeed;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class SimulationSpeedMenuIT {
     @Test
     void allMenusSetAndShowSameSpeed() {
-        try (PracticeWorkbench workbench = PracticeWorkbench.create()) {
-            SimulationSpeed speed = workbench.simulationSpeed().orElseThrow();
+        try (PracticeAdapters adapters = PracticeAdapters.create()) {
+            SimulationSpeed speed = adapters.simulationSpeed().orElseThrow();
             SimulationSpeedMenu speedMenu = new SimulationSpeedMenu(speed, Texts.forLocale(Locale.ENGLISH));
             Menu menu = Fx.get(() -> speedMenu.menu("pace"));
             MenuButton button = Fx.get(() -> speedMenu.button("story-pace"));

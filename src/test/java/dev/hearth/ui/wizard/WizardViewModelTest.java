@@ -4,9 +4,9 @@ package dev.hearth.ui.wizard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.testing.FakeWorkbench;
 import java.util.ArrayList;
 import java.util.List;
 import javafx.beans.property.SimpleObjectProperty;
@@ -42,7 +42,7 @@ class WizardViewModelTest {
     @Test
     void notifiesCurrentPageOnRestart() {
         WizardViewModel wizard = new WizardViewModel(
-                new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()),
+                new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty()),
                 List.of(new StubPageModel(PageId.WELCOME), new StubPageModel(PageId.RUN)));
         wizard.navigateTo(PageId.RUN);
         wizard.restart(PageId.WELCOME);
@@ -52,7 +52,7 @@ class WizardViewModelTest {
     @Test
     void marksRunPageValidForExistingCluster() {
         WizardViewModel wizard = new WizardViewModel(
-                new DraftModel(new FakeWorkbench()::check, ClusterDraft.empty()),
+                new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty()),
                 List.of(
                         new StubPageModel(PageId.REVIEW),
                         new StubPageModel(PageId.RUN),

@@ -6,6 +6,8 @@ import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.port.DnsCredentialTester;
+import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.wizard.PageContext;
@@ -35,11 +37,11 @@ public final class CertificatesViewModel implements PageModel {
     private final ReadOnlyObjectWrapper<DnsProviderOption> provider =
             new ReadOnlyObjectWrapper<>(DnsProviderOption.PRIVATE_CA);
 
-    public CertificatesViewModel(PageContext context) {
+    public CertificatesViewModel(PageContext context, SecretStore secretStore, DnsCredentialTester dnsTester) {
         this.context = context;
         this.model = context.draft();
-        this.credentials = new DnsCredentialInput(context.workbench().secrets());
-        this.credentialTest = new DnsCredentialTestViewModel(context, credentials);
+        this.credentials = new DnsCredentialInput(secretStore);
+        this.credentialTest = new DnsCredentialTestViewModel(context, credentials, dnsTester);
         this.services = new ExternalServicesViewModel(model);
         this.fields = new CertificateFields(model).fields();
         fields.put(

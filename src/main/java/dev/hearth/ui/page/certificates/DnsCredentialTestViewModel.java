@@ -8,6 +8,7 @@ import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.DnsCredentialTester;
 import dev.hearth.port.DnsCredentialTester.Request;
 import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
@@ -25,11 +26,13 @@ public final class DnsCredentialTestViewModel {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private final PageContext context;
+    private final DnsCredentialTester dnsTester;
     private final DnsCredentialInput credentials;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.notRun());
     private Optional<BackgroundTask> running = Optional.empty();
 
-    DnsCredentialTestViewModel(PageContext context, DnsCredentialInput credentials) {
+    DnsCredentialTestViewModel(PageContext context, DnsCredentialInput credentials, DnsCredentialTester dnsTester) {
+        this.dnsTester = dnsTester;
         this.context = context;
         this.credentials = credentials;
         state.addListener((observable, oldValue, newValue) -> publishProblems());
@@ -94,7 +97,7 @@ public final class DnsCredentialTestViewModel {
 
     private void runTest(Request request, BackgroundTask work) {
         try {
-            Result result = context.workbench().dnsCredentialTests().test(request, (observations, elapsed) -> {
+            Result result = dnsTester.test(request, (observations, elapsed) -> {
                 List<ServerPropagation> snapshot = List.copyOf(observations);
                 work.publish(() -> state.set(new State(
                         Phase.RUNNING,

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.ModalDialog;

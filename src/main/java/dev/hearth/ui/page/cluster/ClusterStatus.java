@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.platform.GitOwnershipMarker;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -14,7 +15,6 @@ import dev.hearth.engine.state.StepState.Poll;
 import dev.hearth.engine.state.StepState.Progress;
 import dev.hearth.engine.state.StepState.Work;
 import dev.hearth.engine.state.StepStatus;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.MissingInput;
 import dev.hearth.ui.members.ClusterMember;
 import dev.hearth.ui.members.MemberWatch.State;

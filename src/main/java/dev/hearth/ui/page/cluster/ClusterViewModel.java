@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.LastHealthCheck;
@@ -10,7 +11,6 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.Autosave.DelayScheduler;
 import dev.hearth.ui.dryrun.DryRunResult;
 import dev.hearth.ui.dryrun.DryRunTask;
@@ -45,6 +45,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViewModel.class);
 
     private final PageContext context;
+    private final ClusterMonitoring monitoring;
     private final PlanLabels labels;
     private final DryRunTask dryRunTask;
     private Optional<ClusterHealth> lastHealth = Optional.empty();
@@ -75,11 +76,13 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
      *
      * @param random random values from 0 to 1, for the jitter between refreshes
      */
-    public ClusterViewModel(PageContext context, DelayScheduler delay, DoubleSupplier random) {
+    public ClusterViewModel(
+            PageContext context, DelayScheduler delay, DoubleSupplier random, ClusterMonitoring monitoring) {
+        this.monitoring = monitoring;
         this.context = context;
         this.labels = PlanLabels.forDryRun(context.texts());
-        this.dryRunTask = new DryRunTask(context.workbench(), context.background(), context.ui());
-        this.live = new MemberWatch(context.workbench(), context.background(), context.ui());
+        this.dryRunTask = new DryRunTask(monitoring.runPlan(), context.background(), context.ui());
+        this.live = new MemberWatch(monitoring.watchNodes(), context.background(), context.ui(), monitoring.clock());
         this.refreshTimer = new RefreshTimer(delay, random, context.ui(), this::refresh);
         live.stateProperty().addListener((observable, oldValue, newValue) -> onMembersChanged(oldValue, newValue));
         context.draft().keychainStateProperty().addListener((observable, oldValue, newValue) -> {
@@ -167,7 +170,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         dryRunTask.cancel();
         refreshing.set(false);
         live.stop();
-        context.background().execute(() -> context.workbench().hosts().setInteractive(true));
+        context.background().execute(() -> monitoring.hosts().setInteractive(true));
     }
 
     private void reset() {
@@ -202,7 +205,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     void setDialogOpen(boolean open) {
         dialogOpen = open;
         if (open) {
-            context.background().execute(() -> context.workbench().hosts().setInteractive(true));
+            context.background().execute(() -> monitoring.hosts().setInteractive(true));
         }
     }
 
@@ -222,11 +225,11 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
                     status.get().map(ClusterStatus::prepared).filter(existing -> !outdated);
             dryRunTask.start(
                     () -> {
-                        context.workbench().hosts().setInteractive(attended);
+                        monitoring.hosts().setInteractive(attended);
                         var _ = context.draft().syncWithStore();
                         return plan.isPresent()
                                 ? plan.get()
-                                : context.workbench().prepare(spec.get());
+                                : monitoring.buildCluster().plan(spec.get());
                     },
                     this);
             recompute();
@@ -309,7 +312,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         int startedGeneration = generation;
         currentSpec.ifPresent(spec -> context.background().execute(() -> {
             try {
-                ClusterHealth found = context.workbench().operations().health(spec);
+                ClusterHealth found = monitoring.checkHealth().check(spec);
                 context.ui().execute(() -> {
                     if (startedGeneration == generation) {
                         lastHealth = Optional.of(found);
@@ -334,7 +337,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
                 .filter(found -> refreshedAt.get().isPresent())
                 .map(found -> LastHealthCheck.of(context.clock().instant(), found, inSync))
                 .ifPresent(healthCheck -> context.background()
-                        .execute(() -> context.workbench().clusters().recordHealthCheck(name, healthCheck)));
+                        .execute(() -> monitoring.checkHealth().saveResult(name, healthCheck)));
     }
 
     private static List<ClusterMember> unknownMembers(ClusterSpec spec) {

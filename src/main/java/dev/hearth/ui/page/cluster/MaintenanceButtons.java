@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
-import dev.hearth.ui.OperationType;
+import dev.hearth.application.run.OperationType;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.fx.Icon;
 import java.util.List;

@@ -2,13 +2,13 @@
 package dev.hearth.ui.page.cluster;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.i18n.HealthText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;

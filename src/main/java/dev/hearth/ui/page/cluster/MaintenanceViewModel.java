@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.AcceptedRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -12,13 +14,11 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.OperationPreconditions;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.MissingInput;
 import dev.hearth.ui.dryrun.DryRunTask.PlanSupplier;
 import dev.hearth.ui.members.ClusterMember;
@@ -27,8 +27,6 @@ import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -49,6 +47,8 @@ import org.slf4j.LoggerFactory;
 public final class MaintenanceViewModel {
     private static final Logger LOG = LoggerFactory.getLogger(MaintenanceViewModel.class);
     private final PageContext context;
+    private final MaintenanceUseCases useCases;
+    private final SecretStore secretStore;
     private final ClusterViewModel cluster;
     private final ObjectProperty<Optional<Confirmation>> confirmation = new SimpleObjectProperty<>(Optional.empty());
     private final StringProperty selection = new SimpleStringProperty("");
@@ -71,7 +71,10 @@ public final class MaintenanceViewModel {
      */
     record Confirmation(OperationType operation, ClusterDraft draft, ClusterSpec spec) {}
 
-    public MaintenanceViewModel(PageContext context, ClusterViewModel cluster) {
+    public MaintenanceViewModel(
+            PageContext context, ClusterViewModel cluster, MaintenanceUseCases useCases, SecretStore secretStore) {
+        this.useCases = useCases;
+        this.secretStore = secretStore;
         this.context = context;
         this.cluster = cluster;
         this.snapshots = new AsyncValue<>(context.background(), context.ui());
@@ -120,8 +123,7 @@ public final class MaintenanceViewModel {
                 .orElse(""));
         recompute();
         if (operation == OperationType.SNAPSHOT && blockers.get().isEmpty()) {
-            spec().ifPresent(spec ->
-                    snapshots.load(() -> context.workbench().operations().snapshots(spec)));
+            spec().ifPresent(spec -> snapshots.load(() -> useCases.snapshots().list(spec)));
         }
     }
 
@@ -175,19 +177,17 @@ public final class MaintenanceViewModel {
         AcceptedRisks acceptedRisks = new AcceptedRisks(reducedToleranceAccepted.get(), volumeLossAccepted.get());
         return switch (request.operation()) {
             case REMOVAL ->
-                () -> context.workbench()
-                        .operations()
-                        .removeNode(spec, findNode(spec, name), acceptedRisks, Optional.empty());
-            case UNINSTALL -> () -> context.workbench().operations().uninstall(spec);
-            case DRILL -> () -> context.workbench().operations().testFailover(spec);
+                () -> useCases.removeNode().plan(spec, findNode(spec, name), acceptedRisks, Optional.empty());
+            case UNINSTALL -> () -> useCases.uninstall().plan(spec);
+            case DRILL -> () -> useCases.testFailover().plan(spec);
             case KIT_CHECK ->
                 recoveryKitCheckFactory(spec, Path.of(recoveryKitPath.get().strip()), passphrase.get());
-            case REPAIR -> () -> context.workbench().operations().repair(spec);
-            case SEALING_KEY -> () -> context.workbench().operations().rotateSealingKey(spec);
-            case SNAPSHOT -> () -> context.workbench().operations().takeSnapshot(spec);
-            case RESTORE -> () -> context.workbench().operations().restore(spec, name);
-            case UPGRADE -> () -> context.workbench().operations().upgrade(spec);
-            case BUILD, GROWTH -> () -> context.workbench().prepare(spec);
+            case REPAIR -> () -> useCases.repair().plan(spec);
+            case SEALING_KEY -> () -> useCases.rotateSealingKey().plan(spec);
+            case SNAPSHOT -> () -> useCases.snapshots().planSnapshot(spec);
+            case RESTORE -> () -> useCases.snapshots().planRestore(spec, name);
+            case UPGRADE -> () -> useCases.upgrade().plan(spec);
+            case BUILD, GROWTH -> () -> useCases.build().plan(spec);
         };
     }
 
@@ -197,10 +197,10 @@ public final class MaintenanceViewModel {
      */
     private PlanSupplier recoveryKitCheckFactory(ClusterSpec spec, Path file, String enteredPassphrase) {
         if (enteredPassphrase.isEmpty()) {
-            return () -> context.workbench().operations().verifyRecoveryKit(spec, file, SecretRef.recoveryPassphrase());
+            return () -> useCases.checkRecoveryKit().plan(spec, file, SecretRef.recoveryPassphrase());
         }
-        context.workbench().secrets().put(SecretRef.checkPassphrase(), Secret.of(enteredPassphrase));
-        return () -> context.workbench().operations().verifyRecoveryKit(spec, file, SecretRef.checkPassphrase());
+        secretStore.put(SecretRef.checkPassphrase(), Secret.of(enteredPassphrase));
+        return () -> useCases.checkRecoveryKit().plan(spec, file, SecretRef.checkPassphrase());
     }
 
     /** Loads the selected node's volumes and resets the acceptance, which applies to one node only. */
@@ -211,11 +211,12 @@ public final class MaintenanceViewModel {
                 .get()
                 .filter(request -> request.operation() == OperationType.REMOVAL
                         && !selection.get().isEmpty()
-                        && OperationPreconditions.checkNodeRemoval(request.spec(), selection.get())
+                        && useCases.removeNode()
+                                .findBlocker(request.spec(), selection.get())
                                 .isEmpty())
                 .ifPresent(request -> {
                     NodeSpec departingNode = findNode(request.spec(), selection.get());
-                    volumes.load(() -> context.workbench().operations().localVolumes(request.spec(), departingNode));
+                    volumes.load(() -> useCases.removeNode().localVolumes(request.spec(), departingNode));
                 });
     }
 
@@ -267,54 +268,29 @@ public final class MaintenanceViewModel {
                     }
                 }));
         switch (request.operation()) {
-            case DRILL -> OperationPreconditions.checkFailoverTest(spec).ifPresent(found::add);
+            case DRILL -> useCases.testFailover().findBlocker(spec).ifPresent(found::add);
+            // The new key is written to the recovery kit, and a run would reach that step only at its end.
             case SEALING_KEY ->
-                OperationPreconditions.checkSealingKeyRotation(spec)
-                        .or(() -> checkRecoveryPassphrase(spec))
+                useCases.rotateSealingKey()
+                        .findBlocker(spec)
+                        .or(() -> useCases.checkRecoveryKit().findMissingPassphrase(spec))
                         .ifPresent(found::add);
-            case UNINSTALL, RESTORE, UPGRADE ->
-                OperationPreconditions.checkClusterWideChange(spec).ifPresent(found::add);
+            case UNINSTALL -> useCases.uninstall().findBlocker(spec).ifPresent(found::add);
+            case RESTORE -> useCases.snapshots().findRestoreBlocker(spec).ifPresent(found::add);
+            case UPGRADE -> useCases.upgrade().findBlocker(spec).ifPresent(found::add);
             case REMOVAL -> {
                 if (!selection.get().isEmpty()) {
-                    OperationPreconditions.checkNodeRemoval(spec, selection.get())
+                    useCases.removeNode()
+                            .findBlocker(spec, selection.get())
                             .ifPresentOrElse(
                                     found::add,
-                                    () ->
-                                            found.addAll(context
-                                                    .workbench()
-                                                    .check(request.draft().withoutNode(selection.get()))
-                                                    .problems()
-                                                    .stream()
-                                                    .filter(Problem::isBlocking)
-                                                    .toList()));
+                                    () -> found.addAll(useCases.removeNode()
+                                            .validateRemainingPlan(request.draft(), selection.get())));
                 }
             }
             default -> {}
         }
         return found;
-    }
-
-    /**
-     * Checks up front for the passphrase. The new key is written to the recovery kit, and a run would reach that step
-     * only at its end.
-     */
-    private Optional<Problem> checkRecoveryPassphrase(ClusterSpec spec) {
-        SecretRef ref = SecretRef.recoveryPassphrase();
-        return context.workbench()
-                        .secrets()
-                        .find(ref)
-                        .filter(secret -> !secret.isEmpty())
-                        .isPresent()
-                ? Optional.empty()
-                : Optional.of(Problem.blocking(
-                        ProblemCode.KIT_PASSPHRASE_MISSING,
-                        Map.of(
-                                "path",
-                                Objects.requireNonNull(spec.platform())
-                                        .recovery()
-                                        .file(),
-                                "name",
-                                ref.name())));
     }
 
     private boolean isInputComplete(Confirmation request) {

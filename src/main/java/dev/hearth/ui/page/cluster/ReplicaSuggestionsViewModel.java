@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.application.IncreaseReplicas;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
@@ -23,6 +25,8 @@ public final class ReplicaSuggestionsViewModel {
     private static final State EMPTY = new State(List.of(), false, Optional.empty(), Optional.empty());
 
     private final PageContext context;
+    private final IncreaseReplicas increaseReplicas;
+    private final RunPlan runPlan;
     private final ObjectProperty<State> state = new SimpleObjectProperty<>(EMPTY);
     private Optional<ClusterSpec> currentSpec = Optional.empty();
     private Runnable planChangedHandler = () -> {};
@@ -41,7 +45,10 @@ public final class ReplicaSuggestionsViewModel {
         State call() throws ProblemException, InterruptedException;
     }
 
-    public ReplicaSuggestionsViewModel(PageContext context, ClusterViewModel cluster) {
+    public ReplicaSuggestionsViewModel(
+            PageContext context, ClusterViewModel cluster, IncreaseReplicas increaseReplicas, RunPlan runPlan) {
+        this.increaseReplicas = increaseReplicas;
+        this.runPlan = runPlan;
         this.context = context;
         cluster.refreshedAtProperty().subscribe(refreshedAt -> {
             Optional<ClusterSpec> spec = cluster.specProperty().getValue();
@@ -89,13 +96,13 @@ public final class ReplicaSuggestionsViewModel {
             }
             return;
         }
-        resolve(suggestion, spec -> context.workbench().operations().pushReplicaIncrease(spec, suggestion.target()));
+        resolve(suggestion, spec -> increaseReplicas.push(spec, suggestion.target()));
     }
 
     /** Declines the suggestion permanently for this cluster. */
     void decline(ReplicaIncrease suggestion) {
         resolve(suggestion, spec -> {
-            context.workbench().operations().declineReplicaIncrease(spec, suggestion.target());
+            increaseReplicas.decline(spec, suggestion.target());
             return Optional.empty();
         });
     }
@@ -120,8 +127,8 @@ public final class ReplicaSuggestionsViewModel {
     }
 
     private List<ReplicaIncrease> loadSuggestions(ClusterSpec spec) throws ProblemException, InterruptedException {
-        List<ReplicaIncrease> all = context.workbench().operations().suggestReplicaIncreases(spec);
-        boolean grown = ClusterGrowthHistory.startedSmaller(context.workbench().history(spec.name()));
+        List<ReplicaIncrease> all = increaseReplicas.suggest(spec);
+        boolean grown = ClusterGrowthHistory.startedSmaller(runPlan.history(spec.name()));
         return all.stream()
                 .filter(suggestion -> grown || suggestion.target() != ReplicaIncrease.Target.ARGOCD)
                 .toList();

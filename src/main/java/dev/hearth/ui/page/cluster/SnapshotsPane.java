@@ -3,10 +3,10 @@ package dev.hearth.ui.page.cluster;
 
 import atlantafx.base.theme.Styles;
 import atlantafx.base.theme.Tweaks;
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.EtcdSnapshotListing;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.ColumnResizePolicy;

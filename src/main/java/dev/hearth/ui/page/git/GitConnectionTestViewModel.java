@@ -13,7 +13,11 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.ClusterStore;
 import dev.hearth.port.GitRemote;
+import dev.hearth.port.GitRemoteFactory;
+import dev.hearth.port.RemoteHosts;
+import dev.hearth.port.SecretStore;
 import dev.hearth.port.SshHostKey;
 import dev.hearth.ui.hostkey.HostKeyCheck;
 import dev.hearth.ui.wizard.BackgroundTask;
@@ -32,15 +36,28 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 /** Tests the connection to the Git repository and provides the deploy key, which is generated on first request. */
 public final class GitConnectionTestViewModel {
     private final PageContext context;
+    private final SecretStore secretStore;
+    private final RemoteHosts remoteHosts;
+    private final GitRemoteFactory gitRemotes;
+    private final ClusterStore clusterStore;
     private final HostKeyCheck hostKeyCheck;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.notRun());
     private final ReadOnlyStringWrapper publicKey = new ReadOnlyStringWrapper("");
     private Optional<BackgroundTask> running = Optional.empty();
     private Runnable onFinished = () -> {};
 
-    GitConnectionTestViewModel(PageContext context) {
+    GitConnectionTestViewModel(
+            PageContext context,
+            SecretStore secretStore,
+            RemoteHosts remoteHosts,
+            GitRemoteFactory gitRemotes,
+            ClusterStore clusterStore) {
+        this.secretStore = secretStore;
+        this.remoteHosts = remoteHosts;
+        this.gitRemotes = gitRemotes;
+        this.clusterStore = clusterStore;
         this.context = context;
-        this.hostKeyCheck = new HostKeyCheck(context.workbench().hosts(), "git-host-key");
+        this.hostKeyCheck = new HostKeyCheck(remoteHosts, "git-host-key");
         state.addListener((observable, oldValue, newValue) -> publishProblems());
         context.draft().draftProperty().addListener((observable, oldValue, newValue) -> publishProblems());
     }
@@ -70,8 +87,8 @@ public final class GitConnectionTestViewModel {
                 .filter(target -> !(target instanceof GitTarget.None))
                 .map(target -> new Request(
                         target,
-                        context.workbench().secrets().find(SecretRef.gitToken()),
-                        context.workbench().secrets().find(SecretRef.gitKeyPassphrase())));
+                        secretStore.find(SecretRef.gitToken()),
+                        secretStore.find(SecretRef.gitKeyPassphrase())));
     }
 
     /** Returns whether the last result applies to the current input. */
@@ -165,7 +182,7 @@ public final class GitConnectionTestViewModel {
     private void onHostKeyRejected(SshAccess host, Request request, BackgroundTask work) {
         Optional<Problem> problem = Optional.empty();
         try {
-            SshHostKey presented = context.workbench().hosts().fetchHostKey(host);
+            SshHostKey presented = remoteHosts.fetchHostKey(host);
             if (presented.trust() == SshHostKey.Trust.CHANGED) {
                 problem = Optional.of(Problem.blocking(
                         ProblemCode.GIT_HOST_KEY_CHANGED,
@@ -203,13 +220,8 @@ public final class GitConnectionTestViewModel {
     }
 
     private GitRemote open(Request request) throws ProblemException {
-        return context.workbench()
-                .git()
-                .open(
-                        request.target(),
-                        context.workbench()
-                                .clusters()
-                                .folder(context.draft().get().name()));
+        return gitRemotes.open(
+                request.target(), clusterStore.folder(context.draft().get().name()));
     }
 
     /** Returns the target's branch. A folder has no remote branch to select. */

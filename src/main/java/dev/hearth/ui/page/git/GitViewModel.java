@@ -7,6 +7,10 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.GitRemoteFactory;
+import dev.hearth.port.RemoteHosts;
+import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.SecretField;
@@ -39,6 +43,7 @@ public final class GitViewModel implements PageModel {
     private static final int MIN_TOKEN_LENGTH = 20;
 
     private final PageContext context;
+    private final SecretStore secretStore;
     private final DraftModel model;
     private final Map<String, FieldModel> fields = new LinkedHashMap<>();
     private final SecretField token;
@@ -54,13 +59,18 @@ public final class GitViewModel implements PageModel {
     /** The host that the token belongs to. Empty while no host is entered. */
     private String tokenHost = "";
 
-    public GitViewModel(PageContext context) {
+    public GitViewModel(
+            PageContext context,
+            SecretStore secretStore,
+            RemoteHosts remoteHosts,
+            GitRemoteFactory gitRemotes,
+            ClusterStore clusterStore) {
+        this.secretStore = secretStore;
         this.context = context;
         this.model = context.draft();
-        this.token = new SecretField(model, context.workbench().secrets(), SecretRef.gitToken(), TOKEN);
-        this.passphrase =
-                new SecretField(model, context.workbench().secrets(), SecretRef.gitKeyPassphrase(), PASSPHRASE);
-        this.test = new GitConnectionTestViewModel(context);
+        this.token = new SecretField(model, secretStore, SecretRef.gitToken(), TOKEN);
+        this.passphrase = new SecretField(model, secretStore, SecretRef.gitKeyPassphrase(), PASSPHRASE);
+        this.test = new GitConnectionTestViewModel(context, secretStore, remoteHosts, gitRemotes, clusterStore);
         this.lastKind = RepositoryKind.of(git());
         addField("kind", Git::kind, (g, text) -> switchKind(g, text));
         addField("place", Git::location, (g, text) -> new Git(g.kind(), text, g.branch(), g.key(), g.user(), g.ca()));
@@ -168,7 +178,7 @@ public final class GitViewModel implements PageModel {
         if (!currentHost.isEmpty() && !currentHost.equals(tokenHost)) {
             if (!tokenHost.isEmpty() || token.typed().isEmpty()) {
                 token.clear();
-                context.workbench().secrets().remove(SecretRef.gitToken());
+                secretStore.remove(SecretRef.gitToken());
                 recompute();
             }
             tokenHost = currentHost;
@@ -334,7 +344,7 @@ public final class GitViewModel implements PageModel {
     private List<Problem> findMissingToken() {
         boolean missing = applicable().getValue()
                 && RepositoryKind.of(git()) == RepositoryKind.HTTPS
-                && context.workbench().secrets().find(SecretRef.gitToken()).isEmpty();
+                && secretStore.find(SecretRef.gitToken()).isEmpty();
         return missing
                 ? List.of(Problem.blocking(
                                 ProblemCode.GIT_TOKEN_MISSING,

@@ -8,6 +8,7 @@ import dev.hearth.domain.network.AddressOwner;
 import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.NetworkScanResult;
+import dev.hearth.port.NetworkScanner;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
@@ -22,11 +23,14 @@ import javafx.beans.value.ObservableValue;
  */
 public final class DhcpLeaseCheck {
     private final PageContext context;
+    private final NetworkScanner networkScanner;
     private final DraftModel model;
     private final ObservableValue<Optional<AddressClaims>> claims;
     private final AsyncValue<ScanResult> query;
 
-    DhcpLeaseCheck(PageContext context, ObservableValue<Optional<AddressClaims>> claims) {
+    DhcpLeaseCheck(
+            PageContext context, ObservableValue<Optional<AddressClaims>> claims, NetworkScanner networkScanner) {
+        this.networkScanner = networkScanner;
         this.context = context;
         this.model = context.draft();
         this.claims = claims;
@@ -53,8 +57,7 @@ public final class DhcpLeaseCheck {
                             nodes.stream().map(NodeSpec::address))
                     .distinct()
                     .toList();
-            query.load(() ->
-                    new ScanResult(targets, context.workbench().networkScanner().scan(targets, nodes, done -> {})));
+            query.load(() -> new ScanResult(targets, networkScanner.scan(targets, nodes, done -> {})));
         }
     }
 

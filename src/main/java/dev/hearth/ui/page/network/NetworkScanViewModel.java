@@ -13,6 +13,8 @@ import dev.hearth.domain.network.NetworkScanTargets;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.port.MacVendorLookup;
+import dev.hearth.port.NetworkScanner;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.UndoHistory;
 import dev.hearth.ui.wizard.AsyncValue;
@@ -44,6 +46,8 @@ public final class NetworkScanViewModel {
     private static final List<AddressOwner> ORDER = List.of(AddressOwner.VIP, AddressOwner.TRAEFIK, AddressOwner.POOL);
 
     private final PageContext context;
+    private final NetworkScanner networkScanner;
+    private final MacVendorLookup macVendors;
     private final DraftModel model;
     private final ObservableValue<Optional<AddressClaims>> claims;
     private final UndoHistory<?> history;
@@ -99,7 +103,14 @@ public final class NetworkScanViewModel {
      *
      * @param history the page's undo history, which also covers marking a device
      */
-    NetworkScanViewModel(PageContext context, ObservableValue<Optional<AddressClaims>> claims, UndoHistory<?> history) {
+    NetworkScanViewModel(
+            PageContext context,
+            ObservableValue<Optional<AddressClaims>> claims,
+            UndoHistory<?> history,
+            NetworkScanner networkScanner,
+            MacVendorLookup macVendors) {
+        this.networkScanner = networkScanner;
+        this.macVendors = macVendors;
         this.context = context;
         this.model = context.draft();
         this.claims = claims;
@@ -148,7 +159,7 @@ public final class NetworkScanViewModel {
                 .collect(Collectors.toSet());
         if (!macs.isEmpty()) {
             context.background().execute(() -> {
-                Map<String, String> found = context.workbench().vendors().findVendors(macs);
+                Map<String, String> found = macVendors.findVendors(macs);
                 context.ui().execute(() -> {
                     Map<String, String> merged = new HashMap<>(vendors.get());
                     macs.forEach(mac -> merged.put(mac, found.getOrDefault(mac, "")));
@@ -190,9 +201,8 @@ public final class NetworkScanViewModel {
         state.set(new State(0, targets.size(), previousScan));
         List<NodeSpec> nodes = ClusterDraftValidator.parseNodes(model.get());
         scan.load(() -> {
-            NetworkScanResult found = context.workbench()
-                    .networkScanner()
-                    .scan(targets, nodes, done -> context.ui().execute(() -> onProgress(done)));
+            NetworkScanResult found =
+                    networkScanner.scan(targets, nodes, done -> context.ui().execute(() -> onProgress(done)));
             return new ScanResult(targets, found);
         });
     }

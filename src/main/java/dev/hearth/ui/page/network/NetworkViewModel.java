@@ -15,7 +15,10 @@ import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.network.Lan;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.LocalNetwork.LocalInterface;
+import dev.hearth.port.MacVendorLookup;
+import dev.hearth.port.NetworkScanner;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.UndoHistory;
@@ -39,6 +42,7 @@ import javafx.beans.value.ObservableValue;
 /** Edits the address plan and keeps its fields and the claims on the subnet map in sync. */
 public final class NetworkViewModel implements PageModel {
     private final PageContext context;
+    private final LocalNetwork localNetwork;
     private final DraftModel model;
     private final ObservableValue<List<Problem>> remarks;
     private final List<FieldModel> fields;
@@ -51,7 +55,9 @@ public final class NetworkViewModel implements PageModel {
     private List<LocalInterface> interfaces = List.of();
     private boolean interfacesRequested;
 
-    public NetworkViewModel(PageContext context) {
+    public NetworkViewModel(
+            PageContext context, LocalNetwork localNetwork, NetworkScanner networkScanner, MacVendorLookup macVendors) {
+        this.localNetwork = localNetwork;
         this.context = context;
         this.model = context.draft();
         this.remarks = model.reportedProblems(path -> path.startsWith("network."));
@@ -78,8 +84,8 @@ public final class NetworkViewModel implements PageModel {
         model.validationProperty().addListener((observable, oldValue, newValue) -> recomputeProblems());
         model.onOpened(() -> interfacesRequested = false);
         claims.addListener((observable, oldValue, newValue) -> noFreeAddresses.set(false));
-        this.scan = new NetworkScanViewModel(context, claims, history);
-        this.router = new DhcpLeaseCheck(context, claims);
+        this.scan = new NetworkScanViewModel(context, claims, history, networkScanner, macVendors);
+        this.router = new DhcpLeaseCheck(context, claims, networkScanner);
         recompute();
     }
 
@@ -120,7 +126,7 @@ public final class NetworkViewModel implements PageModel {
         if (!interfacesRequested) {
             interfacesRequested = true;
             context.background().execute(() -> {
-                List<LocalInterface> detected = context.workbench().network().interfaces();
+                List<LocalInterface> detected = localNetwork.interfaces();
                 context.ui().execute(() -> onInterfacesDetected(detected));
             });
         }

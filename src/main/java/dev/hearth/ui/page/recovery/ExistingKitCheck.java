@@ -4,6 +4,7 @@ package dev.hearth.ui.page.recovery;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.ui.wizard.BackgroundTask;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Path;
@@ -21,10 +22,12 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
  */
 public final class ExistingKitCheck {
     private final PageContext context;
+    private final RecoveryKitStore recoveryKits;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.none());
     private Optional<BackgroundTask> running = Optional.empty();
 
-    ExistingKitCheck(PageContext context) {
+    ExistingKitCheck(PageContext context, RecoveryKitStore recoveryKits) {
+        this.recoveryKits = recoveryKits;
         this.context = context;
     }
 
@@ -52,15 +55,14 @@ public final class ExistingKitCheck {
     private State inspect(Request request) {
         Optional<Request> checked = Optional.of(request);
         try {
-            if (!context.workbench().recoveryKits().exists(request.file())) {
+            if (!recoveryKits.exists(request.file())) {
                 return new State(Phase.ABSENT, checked, Collections.emptySortedSet(), Optional.empty());
             }
             if (request.passphrase().isEmpty()) {
                 return new State(Phase.LOCKED, checked, Collections.emptySortedSet(), Optional.empty());
             }
-            Optional<Map<String, Secret>> files = context.workbench()
-                    .recoveryKits()
-                    .readFiles(request.file(), request.passphrase().get());
+            Optional<Map<String, Secret>> files =
+                    recoveryKits.readFiles(request.file(), request.passphrase().get());
             return new State(
                     files.isPresent() ? Phase.OPEN : Phase.ABSENT,
                     checked,

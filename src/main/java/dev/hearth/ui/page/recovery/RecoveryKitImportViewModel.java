@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.recovery;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -9,8 +10,10 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.ClusterStore;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.port.RecoveryKitStore;
+import dev.hearth.port.RemoteHosts;
 import dev.hearth.ui.clusterimport.ClusterImport;
 import dev.hearth.ui.clusterimport.ImportViewModel;
 import dev.hearth.ui.hostkey.HostKeyCheck;
@@ -32,6 +35,8 @@ import javafx.beans.value.ObservableValue;
 /** Imports a cluster built on another workstation from the plan in its recovery kit. Used only on the FX thread. */
 public final class RecoveryKitImportViewModel implements ImportViewModel {
     private final PageContext context;
+    private final RecoveryKitStore recoveryKits;
+    private final PlanFileStore planFiles;
     private final AsyncValue<KitContents> inspection;
     private final ClusterImport clusterImport;
     private final StringProperty file = new SimpleStringProperty("");
@@ -57,11 +62,17 @@ public final class RecoveryKitImportViewModel implements ImportViewModel {
         }
     }
 
-    public RecoveryKitImportViewModel(PageContext context) {
+    public RecoveryKitImportViewModel(
+            PageContext context,
+            RemoteHosts remoteHosts,
+            RecoveryKitStore recoveryKits,
+            PlanFileStore planFiles,
+            ClusterStore clusterStore) {
+        this.recoveryKits = recoveryKits;
+        this.planFiles = planFiles;
         this.context = context;
         this.inspection = new AsyncValue<>(context.background(), context.ui());
-        this.clusterImport =
-                new ClusterImport(context, new HostKeyCheck(context.workbench().hosts(), "host-key"));
+        this.clusterImport = new ClusterImport(context, new HostKeyCheck(remoteHosts, "host-key"), clusterStore);
         // The result applies to the previous input.
         file.addListener((observable, oldValue, newValue) -> inspection.reset());
         passphrase.addListener((observable, oldValue, newValue) -> inspection.reset());
@@ -84,18 +95,16 @@ public final class RecoveryKitImportViewModel implements ImportViewModel {
     }
 
     private KitContents readKit(Path path, Secret secret) throws ProblemException, InterruptedException {
-        RecoveryKitStore.Contents kit = context.workbench()
-                .recoveryKits()
+        RecoveryKitStore.Contents kit = recoveryKits
                 .open(path, secret)
                 .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_FILE_MISSING, Map.of("path", path.toString()))
                         .asException());
         Secret plan = Optional.ofNullable(kit.files().get(RecoveryKitStore.PLAN_FILE))
                 .orElseThrow(() -> Problem.blocking(ProblemCode.KIT_WITHOUT_PLAN, Map.of("path", path.toString()))
                         .asException());
-        PlanFileStore.ReadResult read =
-                context.workbench().planFiles().parse(plan.revealText(), path + ": " + RecoveryKitStore.PLAN_FILE);
+        PlanFileStore.ReadResult read = planFiles.parse(plan.revealText(), path + ": " + RecoveryKitStore.PLAN_FILE);
         ClusterDraft draft = withLocalKitPath(read.draft(), path);
-        ValidationResult checked = context.workbench().check(draft);
+        ValidationResult checked = ClusterDraftValidator.validate(draft);
         List<Problem> problems = Stream.concat(read.problems().stream(), checked.problems().stream())
                 .filter(Problem::isBlocking)
                 .toList();
@@ -114,10 +123,10 @@ public final class RecoveryKitImportViewModel implements ImportViewModel {
     private ClusterDraft withLocalKitPath(ClusterDraft plan, Path openedKit) {
         ClusterDraft.Recovery recovery = plan.platform().recovery();
         boolean keepPlannedPath = Optional.ofNullable(
-                        context.workbench().check(plan).spec())
+                        ClusterDraftValidator.validate(plan).spec())
                 .map(ClusterSpec::platform)
                 .map(PlatformSpec::recovery)
-                .filter(planned -> !context.workbench().recoveryKits().exists(Path.of(planned.file())))
+                .filter(planned -> !recoveryKits.exists(Path.of(planned.file())))
                 .isEmpty();
         return keepPlannedPath
                 ? plan

@@ -12,6 +12,8 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
+import dev.hearth.port.RecoveryKitStore;
+import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.SecretField;
@@ -38,6 +40,7 @@ public final class RecoveryViewModel implements PageModel {
     static final String KEPT_AT = "recovery.kept-at";
     static final String RESTORE_PASSPHRASE = "recovery.restore-passphrase";
     private final PageContext context;
+    private final SecretStore secretStore;
     private final DraftModel model;
     private final Map<String, FieldModel> fields = new LinkedHashMap<>();
     private final SecretField passphrase;
@@ -49,15 +52,14 @@ public final class RecoveryViewModel implements PageModel {
     private final ExistingKitCheck restoreKit;
     private boolean clusterExists;
 
-    public RecoveryViewModel(PageContext context) {
+    public RecoveryViewModel(PageContext context, SecretStore secretStore, RecoveryKitStore recoveryKits) {
+        this.secretStore = secretStore;
         this.context = context;
         this.model = context.draft();
-        this.passphrase =
-                new SecretField(model, context.workbench().secrets(), SecretRef.recoveryPassphrase(), PASSPHRASE);
-        this.restorePassphrase = new SecretField(
-                model, context.workbench().secrets(), SecretRef.restorePassphrase(), RESTORE_PASSPHRASE);
-        this.targetKit = new ExistingKitCheck(context);
-        this.restoreKit = new ExistingKitCheck(context);
+        this.passphrase = new SecretField(model, secretStore, SecretRef.recoveryPassphrase(), PASSPHRASE);
+        this.restorePassphrase = new SecretField(model, secretStore, SecretRef.restorePassphrase(), RESTORE_PASSPHRASE);
+        this.targetKit = new ExistingKitCheck(context, recoveryKits);
+        this.restoreKit = new ExistingKitCheck(context, recoveryKits);
         addField("file", Recovery::file, (r, text) -> new Recovery(text, r.backupLocation(), r.restore()));
         fields.put(PASSPHRASE, passphrase.field());
         fields.put(CONFIRMATION, passphrase.confirmationField(CONFIRMATION));
@@ -143,8 +145,7 @@ public final class RecoveryViewModel implements PageModel {
         passphrase.clear();
         restorePassphrase.clear();
         // Dialogs also store these secrets.
-        List.of(SecretRef.recoveryPassphrase(), SecretRef.checkPassphrase())
-                .forEach(context.workbench().secrets()::remove);
+        List.of(SecretRef.recoveryPassphrase(), SecretRef.checkPassphrase()).forEach(secretStore::remove);
         List.of(PASSPHRASE, CONFIRMATION, RESTORE_PASSPHRASE, KEPT_AT)
                 .forEach(path -> model.reportProblems(path, List.of()));
         fields.values().forEach(FieldModel::markUntouched);
@@ -215,17 +216,15 @@ public final class RecoveryViewModel implements PageModel {
                 .filter(value -> applicable().getValue())
                 .map(value -> new ExistingKitCheck.Request(
                         Path.of(value.file()),
-                        passphrase
-                                .typed()
-                                .or(() -> context.workbench().secrets().find(SecretRef.recoveryPassphrase()))));
+                        passphrase.typed().or(() -> secretStore.find(SecretRef.recoveryPassphrase()))));
     }
 
     private Optional<ExistingKitCheck.Request> restoreRequest() {
         return recovery()
                 .filter(value -> applicable().getValue())
                 .flatMap(value -> Optional.ofNullable(value.restore()))
-                .map(path -> new ExistingKitCheck.Request(
-                        Path.of(path), context.workbench().secrets().find(SecretRef.restorePassphrase())));
+                .map(path ->
+                        new ExistingKitCheck.Request(Path.of(path), secretStore.find(SecretRef.restorePassphrase())));
     }
 
     private void checkKits() {
@@ -278,7 +277,7 @@ public final class RecoveryViewModel implements PageModel {
     }
 
     private boolean hasSecret(SecretRef ref) {
-        return context.workbench().secrets().find(ref).isPresent();
+        return secretStore.find(ref).isPresent();
     }
 
     /**

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.review;
 
+import dev.hearth.application.ExportScript;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.port.PlanFileStore;
 import dev.hearth.support.UserFileWriter;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
@@ -21,10 +23,14 @@ public final class ExportViewModel {
 
     static final String SCRIPT_EXTENSION = ".sh";
     private final PageContext context;
+    private final ExportScript exportScript;
+    private final PlanFileStore planFiles;
     private final AsyncValue<Path> export;
     private final AsyncValue<List<String>> scriptPreview;
 
-    public ExportViewModel(PageContext context) {
+    public ExportViewModel(PageContext context, ExportScript exportScript, PlanFileStore planFiles) {
+        this.exportScript = exportScript;
+        this.planFiles = planFiles;
         this.context = context;
         this.export = new AsyncValue<>(context.background(), context.ui());
         this.scriptPreview = new AsyncValue<>(context.background(), context.ui());
@@ -45,11 +51,8 @@ public final class ExportViewModel {
     void showScript() {
         context.draft()
                 .spec()
-                .ifPresent(spec -> scriptPreview.load(() -> context.workbench()
-                        .operations()
-                        .exportScript(spec)
-                        .lines()
-                        .toList()));
+                .ifPresent(spec -> scriptPreview.load(
+                        () -> exportScript.render(spec).lines().toList()));
     }
 
     void closeScript() {
@@ -81,7 +84,7 @@ public final class ExportViewModel {
     void savePlan(Path file) {
         ClusterDraft draft = context.draft().get();
         export.load(() -> {
-            context.workbench().planFiles().write(draft, file);
+            planFiles.write(draft, file);
             return file;
         });
     }
@@ -91,8 +94,7 @@ public final class ExportViewModel {
         Optional<ClusterSpec> spec = context.draft().spec();
         if (spec.isPresent()) {
             export.load(() -> {
-                UserFileWriter.writeExecutable(
-                        file, context.workbench().operations().exportScript(spec.get()));
+                UserFileWriter.writeExecutable(file, exportScript.render(spec.get()));
                 return file;
             });
         }

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.review;
 
+import dev.hearth.application.BuildCluster;
+import dev.hearth.application.run.DurationHistory;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
@@ -15,14 +19,12 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.UnfinishedRuns;
 import dev.hearth.port.DownloadEstimate;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.dryrun.ChangeFilter;
 import dev.hearth.ui.dryrun.ChangeLabels;
 import dev.hearth.ui.dryrun.DryRunResult;
 import dev.hearth.ui.dryrun.DryRunTask;
 import dev.hearth.ui.dryrun.DurationEstimate;
-import dev.hearth.ui.dryrun.DurationHistory;
 import dev.hearth.ui.dryrun.ResumedBuild;
 import dev.hearth.ui.wizard.AsyncValue;
 import dev.hearth.ui.wizard.PageContext;
@@ -53,6 +55,9 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     static final FieldPath RESTARTS = FieldPath.of("review.restarts");
 
     private final PageContext context;
+    private final BuildCluster buildCluster;
+    private final RunPlan runPlan;
+    private final DurationHistory durationHistory;
     private final DraftModel model;
     private final ReadOnlyObjectWrapper<State> state = new ReadOnlyObjectWrapper<>(State.none());
     private final ReadOnlyObjectWrapper<List<Problem>> problems = new ReadOnlyObjectWrapper<>(List.of());
@@ -76,12 +81,16 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private Supplier<Optional<Problem>> preflightBlocker = Optional::empty;
     private Supplier<Optional<Problem>> inputBlocker = Optional::empty;
 
-    public ReviewViewModel(PageContext context) {
+    public ReviewViewModel(
+            PageContext context, BuildCluster buildCluster, RunPlan runPlan, DurationHistory durationHistory) {
+        this.buildCluster = buildCluster;
+        this.runPlan = runPlan;
+        this.durationHistory = durationHistory;
         this.context = context;
         this.model = context.draft();
         this.labels = new ChangeLabels(context.texts());
         this.downloads = new AsyncValue<>(context.background(), context.ui());
-        this.dryRunTask = new DryRunTask(context.workbench(), context.background(), context.ui());
+        this.dryRunTask = new DryRunTask(runPlan, context.background(), context.ui());
         this.unfinishedRun = new AsyncValue<>(context.background(), context.ui());
         unfinishedRun
                 .stateProperty()
@@ -259,14 +268,11 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
         }
         setState(new State(Phase.RUNNING, Optional.empty(), DryRunResult.empty(), Optional.empty(), Optional.empty()));
         unfinishedRun.load(() -> {
-            List<JournalEntry> journal = context.workbench().history(spec.get().name());
+            List<JournalEntry> journal = runPlan.history(spec.get().name());
             return UnfinishedRuns.findStart(journal)
                     .map(startedAt -> new ResumedBuild(UnfinishedRuns.completedSteps(journal), Optional.empty()));
         });
-        dryRunTask.start(
-                () -> DurationHistory.applyTo(
-                        context.workbench(), context.workbench().prepare(spec.get())),
-                this);
+        dryRunTask.start(() -> durationHistory.applyTo(buildCluster.plan(spec.get())), this);
     }
 
     @Override
@@ -295,9 +301,8 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
                 ended ? Optional.of(context.clock().instant()) : Optional.empty()));
         if (ended) {
             filter.set(filter.get().restrictTo(dryRun.changes()));
-            downloads.load(() -> context.workbench()
-                    .operations()
-                    .estimateDownloads(prepared.spec(), prepared.releases(), requiredDownloads(prepared, dryRun)));
+            downloads.load(() -> buildCluster.estimateDownloads(
+                    prepared.spec(), prepared.releases(), requiredDownloads(prepared, dryRun)));
         }
     }
 

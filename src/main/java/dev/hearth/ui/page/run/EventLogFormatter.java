@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.LogLevel;
+import dev.hearth.application.run.LogLine;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.ProblemText;
-import dev.hearth.ui.Workbench.LogLevel;
-import dev.hearth.ui.Workbench.LogLine;
 import dev.hearth.ui.graph.PlanLabels;
 import java.util.Map;
 import java.util.Optional;

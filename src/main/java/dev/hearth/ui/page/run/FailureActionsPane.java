@@ -2,12 +2,12 @@
 package dev.hearth.ui.page.run;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.RemediationOffer;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Labels;

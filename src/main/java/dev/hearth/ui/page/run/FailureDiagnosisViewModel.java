@@ -1,15 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.ReplanOperation;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.StepStatus;
+import dev.hearth.port.FailureDiagnostics;
 import dev.hearth.port.FailureDiagnostics.Failure;
 import dev.hearth.port.FailureDiagnostics.Observations;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.RemediationOffer;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.wizard.BackgroundTask;
 import java.util.List;
@@ -27,8 +28,10 @@ import javafx.beans.value.ObservableValue;
  */
 public final class FailureDiagnosisViewModel {
     private final RunViewModel model;
+    private final FailureDiagnostics diagnostics;
+    private final ReplanOperation replan;
     private final DraftModel draft;
-    private final Workbench workbench;
+
     private final Executor ui;
     private final Executor background;
     private final ObjectProperty<DiagnosisState> diagnosis = new SimpleObjectProperty<>(DiagnosisState.NONE);
@@ -49,10 +52,17 @@ public final class FailureDiagnosisViewModel {
      * @param ui executes on the FX thread
      */
     public FailureDiagnosisViewModel(
-            RunViewModel model, DraftModel draft, Workbench workbench, Executor ui, Executor background) {
+            RunViewModel model,
+            DraftModel draft,
+            Executor ui,
+            Executor background,
+            FailureDiagnostics diagnostics,
+            ReplanOperation replan) {
+        this.diagnostics = diagnostics;
+        this.replan = replan;
         this.model = model;
         this.draft = draft;
-        this.workbench = workbench;
+
         this.ui = ui;
         this.background = background;
         this.work = new BackgroundTask(background, ui);
@@ -91,7 +101,7 @@ public final class FailureDiagnosisViewModel {
         diagnosis.set(new DiagnosisState(true, diagnosis.get().result()));
         task.run(() -> {
             try {
-                Observations result = workbench.diagnosis().inspect(spec, failures);
+                Observations result = diagnostics.inspect(spec, failures);
                 task.publish(() -> diagnosis.set(new DiagnosisState(false, Optional.of(result))));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -135,13 +145,7 @@ public final class FailureDiagnosisViewModel {
         BackgroundTask task = new BackgroundTask(background, ui);
         task.run(() -> {
             try {
-                PreparedPlan extendedPlan = switch (previousPlan.get().operation()) {
-                    case REPAIR -> workbench.operations().repair(spec);
-                    case SEALING_KEY -> workbench.operations().rotateSealingKey(spec);
-                    case UPGRADE -> workbench.operations().upgrade(spec);
-                    default ->
-                        workbench.prepare(spec).withOperation(previousPlan.get().operation());
-                };
+                PreparedPlan extendedPlan = replan.plan(previousPlan.get().operation(), spec);
                 task.publish(() -> {
                     // Start only once if the button is pressed twice.
                     if (stillOnPage.getAsBoolean() && !model.isRunning()) {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.wizard.BackgroundTask;
@@ -22,7 +22,7 @@ import javafx.scene.layout.Region;
  */
 public final class LockTakeover {
     private final RunViewModel model;
-    private final Workbench workbench;
+    private final RunPlan runPlan;
     private final Executor ui;
     private final Executor background;
     private boolean inProgress;
@@ -32,9 +32,9 @@ public final class LockTakeover {
      *
      * @param ui executes on the FX thread
      */
-    public LockTakeover(RunViewModel model, Workbench workbench, Executor ui, Executor background) {
+    public LockTakeover(RunViewModel model, RunPlan runPlan, Executor ui, Executor background) {
         this.model = model;
-        this.workbench = workbench;
+        this.runPlan = runPlan;
         this.ui = ui;
         this.background = background;
     }
@@ -95,7 +95,7 @@ public final class LockTakeover {
      */
     private Optional<Optional<Problem>> releaseLock(PreparedPlan prepared) {
         try {
-            workbench.takeOver(prepared.spec());
+            runPlan.takeOver(prepared.spec());
             return Optional.of(Optional.empty());
         } catch (ProblemException e) {
             return Optional.of(Optional.of(e.problem()));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
-import dev.hearth.ui.Workbench.LogLevel;
-import dev.hearth.ui.Workbench.LogLine;
+import dev.hearth.application.run.LogLevel;
+import dev.hearth.application.run.LogLine;
 import java.util.Locale;
 import java.util.function.Predicate;
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
-import dev.hearth.ui.Workbench.LogLine;
+import dev.hearth.application.run.LogLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.LogLevel;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.LogLevel;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Dropdown;

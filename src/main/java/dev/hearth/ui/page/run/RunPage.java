@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.engine.plan.Plan;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.ProportionalSplitPane;

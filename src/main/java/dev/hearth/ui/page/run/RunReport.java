@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.LogLine;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.RunState;
@@ -9,8 +11,6 @@ import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.HearthVersion;
 import dev.hearth.port.Preflight;
 import dev.hearth.port.SecretStore;
-import dev.hearth.ui.Workbench.LogLine;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

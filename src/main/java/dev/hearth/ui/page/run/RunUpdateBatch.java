@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.LogLine;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
-import dev.hearth.ui.Workbench.LogLine;
 import dev.hearth.ui.graph.PlanLabels;
 import java.util.ArrayList;
 import java.util.List;

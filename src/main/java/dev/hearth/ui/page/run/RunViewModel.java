@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.ActiveRun;
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -11,9 +15,7 @@ import dev.hearth.engine.state.StepState;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.graph.PlanLabels;
 import dev.hearth.ui.steps.StepDetail;
@@ -48,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * views of it and share its selection. Used only on the FX thread, to which the relay delivers the entries.
  */
 public final class RunViewModel implements PageModel {
-    private final Workbench workbench;
+    private final RunPlan runPlan;
+    private final SecretStore secretStore;
     private final DraftModel draft;
     private final PlanLabels labels;
     private final InstantSource clock;
@@ -71,15 +74,22 @@ public final class RunViewModel implements PageModel {
     private final List<StepStatusListener> listeners = new ArrayList<>();
     private final List<Runnable> endCallbacks = new ArrayList<>();
     private @Nullable RunState state;
-    private Workbench.@Nullable ActiveRun running;
+    private @Nullable ActiveRun running;
     private Optional<Problem> liveLockHolder = Optional.empty();
     private int generation;
     private int visits;
     private BiConsumer<PreparedPlan, Boolean> endHandler = (prepared, ready) -> {};
     private Consumer<PageId> navigator = page -> {};
 
-    public RunViewModel(Workbench workbench, DraftModel draft, Texts texts, InstantSource clock, BatchRelay relay) {
-        this.workbench = workbench;
+    public RunViewModel(
+            RunPlan runPlan,
+            DraftModel draft,
+            Texts texts,
+            InstantSource clock,
+            BatchRelay relay,
+            SecretStore secretStore) {
+        this.secretStore = secretStore;
+        this.runPlan = runPlan;
         this.draft = draft;
         this.labels = new PlanLabels(texts);
         this.clock = clock;
@@ -197,7 +207,7 @@ public final class RunViewModel implements PageModel {
                 }
             });
             draft.requireCurrent(prepared);
-            running = workbench.start(
+            running = runPlan.start(
                     prepared,
                     prepared.operation().mode(),
                     entry -> inbox.accept(new RunUpdate.Happened(entry)),
@@ -340,7 +350,7 @@ public final class RunViewModel implements PageModel {
                                 causes,
                                 log.all(),
                                 clock.instant())
-                        .masked(workbench.secrets()));
+                        .masked(secretStore));
     }
 
     /** Stops the run and calls back when it has ended, or immediately if none is running. */

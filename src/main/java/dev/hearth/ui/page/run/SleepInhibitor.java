@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.run;
 
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.DesktopSession.SleepInhibition;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
+import dev.hearth.application.AccessCluster;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
-import dev.hearth.ui.Workbench;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.beans.property.ObjectProperty;
@@ -42,14 +42,14 @@ final class AdminPasswordViewModel {
         }
     }
 
-    private final Workbench workbench;
+    private final AccessCluster accessCluster;
     private final Executor background;
     private final Executor ui;
     private final ObjectProperty<State> state = new SimpleObjectProperty<>(State.of(Phase.UNKNOWN));
     private int generation;
 
-    AdminPasswordViewModel(Workbench workbench, Executor background, Executor ui) {
-        this.workbench = workbench;
+    AdminPasswordViewModel(AccessCluster accessCluster, Executor background, Executor ui) {
+        this.accessCluster = accessCluster;
         this.background = background;
         this.ui = ui;
     }
@@ -71,13 +71,14 @@ final class AdminPasswordViewModel {
     /** Checks whether a password is stored. */
     void checkStored(String cluster) {
         if (phase() == Phase.UNKNOWN || phase() == Phase.NONE || phase() == Phase.FAILED) {
-            runInBackground(() -> State.of(workbench.adminPassword(cluster).isPresent() ? Phase.STORED : Phase.NONE));
+            runInBackground(
+                    () -> State.of(accessCluster.adminPassword(cluster).isPresent() ? Phase.STORED : Phase.NONE));
         }
     }
 
     void reveal(String cluster) {
         if (phase() == Phase.STORED) {
-            runInBackground(() -> workbench
+            runInBackground(() -> accessCluster
                     .adminPassword(cluster)
                     .map(password -> new State(Phase.REVEALED, Optional.of(password), Optional.empty()))
                     .orElseGet(() -> State.of(Phase.NONE)));
@@ -100,7 +101,7 @@ final class AdminPasswordViewModel {
     void delete(String cluster) {
         if (phase() == Phase.CONFIRMING_DELETE) {
             runInBackground(() -> {
-                workbench.deleteAdminPassword(cluster);
+                accessCluster.deleteAdminPassword(cluster);
                 return State.of(Phase.DELETED);
             });
         }

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
+import dev.hearth.application.AccessCluster;
+import dev.hearth.application.BuildCluster;
+import dev.hearth.application.WatchNodes;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
@@ -12,17 +17,17 @@ import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.KubeconfigStore;
 import dev.hearth.support.UserFileWriter;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.control.RelativeTime;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.members.MemberWatch;
 import dev.hearth.ui.wizard.AsyncValue;
+import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,13 +60,17 @@ public final class SummaryViewModel implements PageModel {
         FAILED
     }
 
-    private final Workbench workbench;
     private final DraftModel draft;
+    private final BuildCluster buildCluster;
+    private final RunPlan runPlan;
+    private final AccessCluster accessCluster;
+    private final KubeconfigStore kubeconfigs;
     private final Texts texts;
     private final Executor background;
     private final Executor ui;
     private final ObjectProperty<Optional<BuildSummary>> summary = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<MergeState> mergeState = new SimpleObjectProperty<>(MergeState.UNKNOWN);
+    private final InstantSource clock;
     private final MemberWatch live;
     private final AdminPasswordViewModel password;
     private final AsyncValue<Optional<LastFailoverTest>> failoverTest;
@@ -69,14 +78,28 @@ public final class SummaryViewModel implements PageModel {
     private final StringProperty mergeMessage = new SimpleStringProperty("");
     private final StringProperty kubeconfigPath = new SimpleStringProperty("");
 
-    public SummaryViewModel(Workbench workbench, DraftModel draft, Texts texts, Executor background, Executor ui) {
-        this.workbench = workbench;
+    public SummaryViewModel(
+            PageContext context,
+            BuildCluster buildCluster,
+            RunPlan runPlan,
+            AccessCluster accessCluster,
+            WatchNodes watchNodes,
+            KubeconfigStore kubeconfigs) {
+        this.buildCluster = buildCluster;
+        this.runPlan = runPlan;
+        this.accessCluster = accessCluster;
+        this.kubeconfigs = kubeconfigs;
+        Texts texts = context.texts();
+        DraftModel draft = context.draft();
+        Executor background = context.background();
+        Executor ui = context.ui();
+        this.clock = context.clock();
         this.draft = draft;
         this.texts = texts;
         this.background = background;
         this.ui = ui;
-        this.live = new MemberWatch(workbench, background, ui);
-        this.password = new AdminPasswordViewModel(workbench, background, ui);
+        this.live = new MemberWatch(watchNodes, background, ui, context.clock());
+        this.password = new AdminPasswordViewModel(accessCluster, background, ui);
         this.failoverTest = new AsyncValue<>(background, ui);
         this.caExport = new AsyncValue<>(background, ui);
         draft.lastRunProperty()
@@ -141,10 +164,10 @@ public final class SummaryViewModel implements PageModel {
     /** Loads the results of a reopened cluster's last build from the journal. They are shown with their age. */
     private void loadFromJournal(ClusterSpec spec) {
         try {
-            List<JournalEntry> entries = workbench.history(spec.name());
+            List<JournalEntry> entries = runPlan.history(spec.name());
             Optional<BuildSummary> result = entries.isEmpty()
                     ? Optional.empty()
-                    : LastBuildRun.find(workbench.prepare(spec).plan(), entries).map(run -> BuildSummary.of(spec, run));
+                    : LastBuildRun.find(buildCluster.plan(spec).plan(), entries).map(run -> BuildSummary.of(spec, run));
             ui.execute(() -> {
                 if (result.isPresent()
                         && summary.get().isEmpty()
@@ -166,7 +189,7 @@ public final class SummaryViewModel implements PageModel {
     private void loadDetails() {
         summary.get()
                 .ifPresent(result -> failoverTest.load(() ->
-                        LastFailoverTest.find(workbench.history(result.spec().name()))));
+                        LastFailoverTest.find(runPlan.history(result.spec().name()))));
         summary.get().filter(BuildSummary::ready).ifPresent(result -> live.start(result.spec(), result.members()));
         summary.get()
                 .filter(result -> result.spec().platform() != null)
@@ -186,7 +209,7 @@ public final class SummaryViewModel implements PageModel {
                 .filter(result -> mergeState.get() == MergeState.UNKNOWN)
                 .ifPresent(result -> background.execute(() -> {
                     try {
-                        KubeconfigStore kubeconfigs = workbench.kubeconfigs();
+
                         Path clusterKubeconfig = clusterKubeconfig(result);
                         boolean alreadyMerged = kubeconfigs.contains(
                                 kubeconfigs.defaultFile(), result.context(), kubeconfigs.load(clusterKubeconfig));
@@ -208,7 +231,7 @@ public final class SummaryViewModel implements PageModel {
     }
 
     private Path clusterKubeconfig(BuildSummary result) throws ProblemException {
-        return workbench.kubeconfig(result.spec().name());
+        return accessCluster.kubeconfig(result.spec().name());
     }
 
     /** Asks for confirmation. Nothing is written before {@link #merge()}. */
@@ -228,7 +251,7 @@ public final class SummaryViewModel implements PageModel {
                     mergeState.set(MergeState.RUNNING);
                     background.execute(() -> {
                         try {
-                            KubeconfigStore kubeconfigs = workbench.kubeconfigs();
+
                             Optional<Path> backup = kubeconfigs.merge(
                                     kubeconfigs.defaultFile(),
                                     result.context(),
@@ -250,7 +273,7 @@ public final class SummaryViewModel implements PageModel {
     void saveCaCertificate(Path target) {
         summary.get()
                 .ifPresent(result -> caExport.load(() -> {
-                    UserFileWriter.writeText(target, workbench.operations().rootCaCertificate(result.spec()));
+                    UserFileWriter.writeText(target, accessCluster.rootCaCertificate(result.spec()));
                     return target;
                 }));
     }
@@ -270,7 +293,7 @@ public final class SummaryViewModel implements PageModel {
 
     private String text(String key, Map<String, String> extra) {
         Map<String, String> values = new java.util.TreeMap<>(extra);
-        values.put("file", workbench.kubeconfigs().defaultFile().toString());
+        values.put("file", kubeconfigs.defaultFile().toString());
         values.put("context", summary.get().map(BuildSummary::context).orElse(""));
         return texts.get(key, values);
     }
@@ -339,7 +362,7 @@ public final class SummaryViewModel implements PageModel {
 
     /** Returns the current time of the clock that runs use. */
     Instant now() {
-        return workbench.clock().instant();
+        return clock.instant();
     }
 
     Texts texts() {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.welcome;
 
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.UnfinishedRuns;
+import dev.hearth.port.ClusterStore;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.port.PlanFileStore;
 import dev.hearth.ui.wizard.DesktopIntegration;
@@ -20,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -33,6 +36,10 @@ import org.slf4j.LoggerFactory;
 public final class WelcomeViewModel implements PageModel {
     private static final Logger LOG = LoggerFactory.getLogger(WelcomeViewModel.class);
     private final PageContext context;
+    private final ClusterStore clusterStore;
+    private final PlanFileStore planFiles;
+    private final RunPlan runPlan;
+    private final Supplier<ClusterDraft> initialDraft;
     private final DesktopIntegration desktop;
     private final Runnable practiceLauncher;
     private final ReadOnlyObjectWrapper<List<StoredCluster>> recent = new ReadOnlyObjectWrapper<>(List.of());
@@ -47,7 +54,18 @@ public final class WelcomeViewModel implements PageModel {
      *
      * @param practiceLauncher opens Practice mode
      */
-    public WelcomeViewModel(PageContext context, DesktopIntegration desktop, Runnable practiceLauncher) {
+    public WelcomeViewModel(
+            PageContext context,
+            DesktopIntegration desktop,
+            Runnable practiceLauncher,
+            ClusterStore clusterStore,
+            PlanFileStore planFiles,
+            RunPlan runPlan,
+            Supplier<ClusterDraft> initialDraft) {
+        this.clusterStore = clusterStore;
+        this.planFiles = planFiles;
+        this.runPlan = runPlan;
+        this.initialDraft = initialDraft;
         this.context = context;
         this.desktop = desktop;
         this.practiceLauncher = practiceLauncher;
@@ -137,8 +155,8 @@ public final class WelcomeViewModel implements PageModel {
     public void onEnter() {
         context.background().execute(() -> {
             try {
-                List<StoredCluster> found = context.workbench().clusters().list();
-                List<Problem> warnings = context.workbench().clusters().loadProblems().stream()
+                List<StoredCluster> found = clusterStore.list();
+                List<Problem> warnings = clusterStore.loadProblems().stream()
                         .map(WelcomeViewModel::warning)
                         .toList();
                 Map<String, Instant> startTimes = new HashMap<>();
@@ -172,7 +190,7 @@ public final class WelcomeViewModel implements PageModel {
         try {
             return saved.builtAt().isPresent()
                     ? Optional.empty()
-                    : UnfinishedRuns.findStart(context.workbench().history(saved.name()));
+                    : UnfinishedRuns.findStart(runPlan.history(saved.name()));
         } catch (ProblemException e) {
             LOG.info("whether {} was begun is not known: {}", saved.name(), e.getMessage());
             return Optional.empty();
@@ -197,7 +215,7 @@ public final class WelcomeViewModel implements PageModel {
 
     public void create() {
         problems.set(List.of());
-        openHandler.accept(Opening.ofNew(context.workbench().initialDraft()));
+        openHandler.accept(Opening.ofNew(initialDraft.get()));
     }
 
     public void startPractice() {
@@ -207,7 +225,7 @@ public final class WelcomeViewModel implements PageModel {
     public void open(StoredCluster saved) {
         context.background().execute(() -> {
             try {
-                ClusterDraft draft = context.workbench().clusters().load(saved.name());
+                ClusterDraft draft = clusterStore.load(saved.name());
                 BuildStage stage = stage(saved);
                 context.ui().execute(() -> openHandler.accept(new Opening(draft, Optional.of(draft), stage)));
             } catch (ProblemException e) {
@@ -228,7 +246,7 @@ public final class WelcomeViewModel implements PageModel {
     public void openFile(Path file) {
         context.background().execute(() -> {
             try {
-                PlanFileStore.ReadResult read = context.workbench().planFiles().read(file);
+                PlanFileStore.ReadResult read = planFiles.read(file);
                 Opening opening = opening(read.draft());
                 context.ui().execute(() -> {
                     problems.set(new ArrayList<>(read.problems()));
@@ -247,14 +265,14 @@ public final class WelcomeViewModel implements PageModel {
      * cluster.
      */
     private Opening opening(ClusterDraft draft) throws ProblemException {
-        Optional<StoredCluster> saved = context.workbench().clusters().list().stream()
+        Optional<StoredCluster> saved = clusterStore.list().stream()
                 .filter(candidate ->
                         candidate.name().strip().equals(draft.name().strip()))
                 .findFirst();
         if (saved.isEmpty()) {
             return Opening.ofNew(draft);
         }
-        ClusterDraft stored = context.workbench().clusters().load(saved.get().name());
+        ClusterDraft stored = clusterStore.load(saved.get().name());
         List<String> storedHosts =
                 stored.nodes().stream().map(node -> node.host().strip()).toList();
         boolean sharesHost = draft.nodes().stream()

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
@@ -21,8 +22,9 @@ import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup.NameServer;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.certificates.DnsCredentialTestViewModel.Phase;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,18 +41,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class CertificatesViewModelTest {
     private static final NameServer FIRST = new NameServer("ns1.example.com", Ipv4.of("192.0.2.1"));
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final List<Runnable> background = new ArrayList<>();
     private final PageContext context = new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, () -> UiSamples.NOW);
-    private final CertificatesViewModel page = new CertificatesViewModel(context);
+            draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, () -> UiSamples.NOW);
+    private final CertificatesViewModel page = new ViewModelFactory(adapters).certificates(context);
     private final List<Request> testRequests = new ArrayList<>();
 
     @BeforeEach
     void open() {
         draft.set(UiSamples.draft());
-        workbench.dnsCredentialTests = (request, watcher) -> {
+        adapters.dnsCredentialTests = (request, watcher) -> {
             testRequests.add(request);
             watcher.onPoll(List.of(new ServerPropagation(FIRST, null)), Duration.ofSeconds(1));
             return new Result(
@@ -114,32 +116,32 @@ class CertificatesViewModelTest {
     @Test
     void keepsSecretsSeparatePerProvider() {
         enterRoute53();
-        assertEquals(Optional.of(Secret.of("canary-secret")), workbench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-secret")), adapters.find(SecretRef.dnsCredential()));
         type("certificates.provider", "cloudflare");
-        assertEquals(Optional.empty(), workbench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), adapters.find(SecretRef.dnsCredential()));
         assertEquals("", page.field("certificates.credential").textProperty().get());
         type("certificates.credential", " canary-token\n");
-        assertEquals(Optional.of(Secret.of("canary-token")), workbench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-token")), adapters.find(SecretRef.dnsCredential()));
         type("certificates.provider", "route53");
         assertEquals(
                 "canary-secret",
                 page.field("certificates.credential").textProperty().get());
-        assertEquals(Optional.of(Secret.of("canary-secret")), workbench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-secret")), adapters.find(SecretRef.dnsCredential()));
         assertEquals(
                 "AKIAIOSFODNN7EXAMPLE",
                 page.field("certificates.route53.access-key-id").textProperty().get());
         assertFalse(draft.get().toString().contains("canary"));
         page.reset();
-        assertEquals(Map.of(), workbench.secrets);
+        assertEquals(Map.of(), adapters.secrets);
     }
 
     @Test
     void dropsKeychainSecretWhenProviderChanges() {
         type("certificates.provider", "cloudflare");
         draft.open(draft.get().withName("lab"));
-        workbench.put(SecretRef.dnsCredential(), Secret.of("canary-of-cloudflare"));
+        adapters.put(SecretRef.dnsCredential(), Secret.of("canary-of-cloudflare"));
         type("certificates.provider", "digitalocean");
-        assertEquals(Optional.empty(), workbench.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), adapters.find(SecretRef.dnsCredential()));
         assertTrue(problems().contains("certificates.credential DNS_CREDENTIAL_MISSING"));
     }
 
@@ -199,7 +201,7 @@ class CertificatesViewModelTest {
         type("certificates.credential", "c2VjcmV0");
         type("certificates.rfc2136.server", "ns1.example.com");
         type("certificates.rfc2136.key-name", "hearth");
-        workbench.dnsCredentialTests = (request, watcher) -> {
+        adapters.dnsCredentialTests = (request, watcher) -> {
             throw Problem.blocking(code, Map.of()).asException();
         };
         page.toggleCredentialTest();
@@ -215,7 +217,7 @@ class CertificatesViewModelTest {
     @Test
     void retryableFailureDoesNotBlock() {
         enterRoute53();
-        workbench.dnsCredentialTests = (request, watcher) -> {
+        adapters.dnsCredentialTests = (request, watcher) -> {
             throw Problem.blocking(ProblemCode.DNS_THROTTLED, Map.of())
                     .withRetry(RetryHint.SOON)
                     .asException();

@@ -4,9 +4,9 @@ package dev.hearth.ui.page.certificates;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.UiSamples;
@@ -29,7 +29,7 @@ class ExternalServicesCardIT {
     @Test
     void httpsCheckBoxFollowsOpenedCluster() {
         Fx.run(() -> {
-            DraftModel draft = new DraftModel(new FakeWorkbench()::check, draftWithScheme("https"));
+            DraftModel draft = new DraftModel(ClusterDraftValidator::validate, draftWithScheme("https"));
             Scene scene = new Scene(
                     new ExternalServicesCard(new ExternalServicesViewModel(draft), Texts.forLocale(Locale.ENGLISH)));
             CheckBox checkBox = (CheckBox) Objects.requireNonNull(scene.lookup("#services-scheme-0"));

@@ -3,11 +3,10 @@ package dev.hearth.ui.page.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.ClippingCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
@@ -15,6 +14,7 @@ import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,11 +49,11 @@ class ClusterHostKeyChangeIT {
         fake.hosts.changed.add("192.168.5.12");
         return Fx.get(() -> {
             ClusterViewModel cluster = fake.createViewModel(0.5);
-            maintenance = new MaintenanceViewModel(fake.context(), cluster);
+            maintenance = new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster);
             ClusterPage page = new ClusterPage(
                     maintenance,
-                    new ReplicaSuggestionsViewModel(fake.context(), cluster),
-                    new ChangedHostKeyAction(fake.context()),
+                    new ViewModelFactory(fake.adapters()).replicaSuggestions(fake.context(), cluster),
+                    new ViewModelFactory(fake.adapters()).changedHostKey(fake.context()),
                     () -> null,
                     new FakeDesktopIntegration(),
                     (to, field) -> {});

@@ -4,6 +4,27 @@ package dev.hearth.ui.page.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.adapter.storage.InMemorySecretStore;
+import dev.hearth.application.Adapters;
+import dev.hearth.application.BuildCluster;
+import dev.hearth.application.CheckHealth;
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.IncreaseReplicas;
+import dev.hearth.application.ManageSnapshots;
+import dev.hearth.application.RemoveNode;
+import dev.hearth.application.RepairCluster;
+import dev.hearth.application.RotateSealingKey;
+import dev.hearth.application.TestFailover;
+import dev.hearth.application.UninstallCluster;
+import dev.hearth.application.UpgradeCluster;
+import dev.hearth.application.UseCases;
+import dev.hearth.application.WatchNodes;
+import dev.hearth.application.run.ActiveRun;
+import dev.hearth.application.run.JournalStore;
+import dev.hearth.application.run.LogLine;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
+import dev.hearth.bootstrap.ForwardingAdapters;
+import dev.hearth.domain.cluster.AcceptedRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
@@ -22,34 +43,34 @@ import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
+import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
-import dev.hearth.port.ClusterStore;
 import dev.hearth.port.NodeWatch;
+import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
-import dev.hearth.ui.ClusterOperations;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.run.ScriptedRun;
 import dev.hearth.ui.testing.FakeRemoteHosts;
+import dev.hearth.ui.testing.FixedJournals;
+import dev.hearth.ui.testing.IdleHomelab;
+import dev.hearth.ui.testing.ScriptedRunPlan;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
-import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,76 +143,228 @@ final class FakeMonitoredCluster {
     }
 
     PageContext context() {
-        return new PageContext(
-                workbench(), draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> now);
+        return new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> now);
     }
 
     ClusterViewModel createViewModel(double random) {
-        return new ClusterViewModel(
-                context(),
-                (wait, task) -> {
-                    delays.add(wait);
-                    scheduled.add(task);
-                    return () -> scheduled.remove(task);
-                },
-                () -> random);
+        return new ViewModelFactory(adapters())
+                .cluster(
+                        context(),
+                        (wait, task) -> {
+                            delays.add(wait);
+                            scheduled.add(task);
+                            return () -> scheduled.remove(task);
+                        },
+                        () -> random);
     }
 
-    @SuppressWarnings("unchecked")
-    private Workbench workbench() {
-        ClusterOperations operations = (ClusterOperations) Proxy.newProxyInstance(
-                ClusterOperations.class.getClassLoader(),
-                new Class<?>[] {ClusterOperations.class},
-                (proxy, method, arguments) -> {
-                    if (!method.getName().equals("health")) {
-                        if (failure.isPresent()) {
-                            throw failure.get().asException();
-                        }
-                        if (method.getName().equals("snapshots")) {
-                            return snapshots;
-                        }
-                        if (method.getName().equals("localVolumes")) {
-                            return volumes;
-                        }
-                        if (method.getName().equals("suggestReplicaIncreases")) {
-                            return replicaSuggestions;
-                        }
-                        calls.add(method.getName()
-                                + Arrays.stream(arguments)
-                                        .skip(1)
-                                        .map(each -> " " + (each instanceof NodeSpec node ? node.name() : each))
-                                        .collect(Collectors.joining()));
-                        return method.getName().equals("pushReplicaIncrease")
-                                ? Optional.of("abc1234")
-                                : method.getReturnType() == void.class ? null : prepared;
+    Adapters adapters() {
+        return new ForwardingAdapters(IdleHomelab.ADAPTERS) {
+            @Override
+            public SecretStore secrets() {
+                return secrets;
+            }
+
+            @Override
+            public RemoteHosts hosts() {
+                return hosts;
+            }
+
+            @Override
+            public JournalStore journals() {
+                return new FixedJournals(cluster -> journal);
+            }
+
+            @Override
+            public InstantSource clock() {
+                return () -> now;
+            }
+
+            @Override
+            public UseCases useCases() {
+                Adapters adapters = this;
+                return new UseCases(adapters) {
+                    @Override
+                    public BuildCluster buildCluster() {
+                        return new BuildCluster(ports) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec) throws ProblemException {
+                                return planBuild();
+                            }
+                        };
                     }
-                    healthCheckCount++;
-                    return health;
-                });
-        ClusterStore clusters = (ClusterStore) Proxy.newProxyInstance(
-                ClusterStore.class.getClassLoader(),
-                new Class<?>[] {ClusterStore.class},
-                (proxy, method, arguments) -> {
-                    assertEquals("recordHealthCheck", method.getName());
-                    savedHealthChecks.add((LastHealthCheck) arguments[1]);
-                    return null;
-                });
-        return (Workbench) Proxy.newProxyInstance(
-                Workbench.class.getClassLoader(),
-                new Class<?>[] {Workbench.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "history" -> journal;
-                    case "hosts" -> hosts;
-                    case "secrets" -> secrets;
-                    case "prepare" -> plan((ClusterSpec) arguments[0]);
-                    case "start" -> startDryRun((RunEvent.Mode) arguments[1], (Consumer<JournalEntry>) arguments[2]);
-                    case "watchNodes" -> watch((Consumer<NodeWatch.Snapshot>) arguments[1]);
-                    case "operations" -> operations;
-                    case "clusters" -> clusters;
-                    case "check" -> new ValidationResult(prepared.spec(), List.of());
-                    case "clock" -> (InstantSource) () -> now;
-                    default -> throw new UnsupportedOperationException(method.toString());
-                });
+
+                    @Override
+                    public RunPlan runPlan() {
+                        return new ScriptedRunPlan(adapters) {
+                            @Override
+                            public ActiveRun start(
+                                    PreparedPlan plan,
+                                    RunEvent.Mode mode,
+                                    Consumer<JournalEntry> listener,
+                                    Consumer<LogLine> log) {
+                                assertEquals(RunEvent.Mode.DRY_RUN, mode);
+                                dryRunListeners.add(listener);
+                                return finishedRun(cancels::add);
+                            }
+                        };
+                    }
+
+                    @Override
+                    public WatchNodes watchNodes() {
+                        return new WatchNodes(ports) {
+                            @Override
+                            public NodeWatch start(ClusterSpec spec, Consumer<NodeWatch.Snapshot> listener) {
+                                return watch(listener);
+                            }
+                        };
+                    }
+
+                    @Override
+                    public CheckHealth checkHealth() {
+                        return new CheckHealth(ports, adapters.clusters()) {
+                            @Override
+                            public ClusterHealth check(ClusterSpec spec) {
+                                healthCheckCount++;
+                                return health;
+                            }
+
+                            @Override
+                            public void saveResult(String cluster, LastHealthCheck result) {
+                                savedHealthChecks.add(result);
+                            }
+                        };
+                    }
+
+                    @Override
+                    public RemoveNode removeNode() {
+                        return new RemoveNode(ports, adapters.planFiles(), adapters.clusters()) {
+                            @Override
+                            public List<Problem> validateRemainingPlan(ClusterDraft plan, String node) {
+                                return List.of();
+                            }
+
+                            @Override
+                            public List<LocalVolume> localVolumes(ClusterSpec spec, NodeSpec node)
+                                    throws ProblemException {
+                                return answer(volumes);
+                            }
+
+                            @Override
+                            public PreparedPlan plan(
+                                    ClusterSpec spec, NodeSpec node, AcceptedRisks risks, Optional<Path> file)
+                                    throws ProblemException {
+                                return recordCall("removeNode " + node.name() + " " + risks + " " + file);
+                            }
+                        };
+                    }
+
+                    @Override
+                    public UninstallCluster uninstallCluster() {
+                        return new UninstallCluster(ports, adapters.clusters(), adapters.kubeconfigs()) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec) throws ProblemException {
+                                return recordCall("uninstall");
+                            }
+                        };
+                    }
+
+                    @Override
+                    public TestFailover testFailover() {
+                        return new TestFailover(ports) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec) throws ProblemException {
+                                return recordCall("testFailover");
+                            }
+                        };
+                    }
+
+                    @Override
+                    public RepairCluster repairCluster() {
+                        return new RepairCluster(ports) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec) throws ProblemException {
+                                return recordCall("repair");
+                            }
+                        };
+                    }
+
+                    @Override
+                    public RotateSealingKey rotateSealingKey() {
+                        return new RotateSealingKey(ports) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec) throws ProblemException {
+                                return recordCall("rotateSealingKey");
+                            }
+                        };
+                    }
+
+                    @Override
+                    public UpgradeCluster upgradeCluster() {
+                        return new UpgradeCluster(ports) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec) throws ProblemException {
+                                return recordCall("upgrade");
+                            }
+                        };
+                    }
+
+                    @Override
+                    public ManageSnapshots manageSnapshots() {
+                        return new ManageSnapshots(ports) {
+                            @Override
+                            public EtcdSnapshotListing list(ClusterSpec spec) throws ProblemException {
+                                return answer(snapshots);
+                            }
+
+                            @Override
+                            public PreparedPlan planSnapshot(ClusterSpec spec) throws ProblemException {
+                                return recordCall("takeSnapshot");
+                            }
+
+                            @Override
+                            public PreparedPlan planRestore(ClusterSpec spec, String snapshot) throws ProblemException {
+                                return recordCall("restore " + snapshot);
+                            }
+                        };
+                    }
+
+                    @Override
+                    public CheckRecoveryKit checkRecoveryKit() {
+                        return new CheckRecoveryKit(ports, adapters.recoveryKits(), secrets, adapters.clusters()) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec, Path kit, SecretRef passphrase)
+                                    throws ProblemException {
+                                return recordCall("verifyRecoveryKit " + kit + " " + passphrase);
+                            }
+                        };
+                    }
+
+                    @Override
+                    public IncreaseReplicas increaseReplicas() {
+                        return new IncreaseReplicas(ports, adapters.clusters()) {
+                            @Override
+                            public List<ReplicaIncrease> suggest(ClusterSpec spec) throws ProblemException {
+                                return answer(replicaSuggestions);
+                            }
+
+                            @Override
+                            public Optional<String> push(ClusterSpec spec, ReplicaIncrease.Target target)
+                                    throws ProblemException {
+                                recordCall("pushReplicaIncrease " + target);
+                                return Optional.of("abc1234");
+                            }
+
+                            @Override
+                            public void decline(ClusterSpec spec, ReplicaIncrease.Target target)
+                                    throws ProblemException {
+                                recordCall("declineReplicaIncrease " + target);
+                            }
+                        };
+                    }
+                };
+            }
+        };
     }
 
     /** Makes this Hearth release bundle a different kube-vip version than the cluster runs. */
@@ -208,35 +381,26 @@ final class FakeMonitoredCluster {
                 prepared.operation());
     }
 
-    private PreparedPlan plan(ClusterSpec spec) throws ProblemException {
+    private PreparedPlan planBuild() throws ProblemException {
         planCount++;
+        return answer(prepared);
+    }
+
+    private PreparedPlan recordCall(String call) throws ProblemException {
+        calls.add(answer(call));
+        return prepared;
+    }
+
+    private <T> T answer(T value) throws ProblemException {
         if (failure.isPresent()) {
             throw failure.get().asException();
         }
-        return prepared;
+        return value;
     }
 
     private NodeWatch watch(Consumer<NodeWatch.Snapshot> watcher) {
         watchers.add(watcher);
         return () -> watchers.remove(watcher);
-    }
-
-    private Workbench.ActiveRun startDryRun(RunEvent.Mode mode, Consumer<JournalEntry> listener) {
-        if (mode != RunEvent.Mode.DRY_RUN) {
-            throw new AssertionError("a look changes nothing");
-        }
-        dryRunListeners.add(listener);
-        return new Workbench.ActiveRun() {
-            @Override
-            public void cancel(RunEvent.CancelMode cancel) {
-                cancels.add(cancel);
-            }
-
-            @Override
-            public RunEvent.Outcome await() {
-                return RunEvent.Outcome.READY;
-            }
-        };
     }
 
     void emit(RunEvent event) {

@@ -4,6 +4,7 @@ package dev.hearth.ui.page.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.EtcdSnapshotListing;
 import dev.hearth.domain.cluster.LocalVolume;
@@ -11,15 +12,14 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.page.run.ScriptedRun;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +164,8 @@ class MaintenanceDialogIT {
                     cluster.onEnter();
                     fake.completeDryRun(Map.of());
                     fake.reportNodes("True", "True", ready);
-                    MaintenanceViewModel model = new MaintenanceViewModel(fake.context(), cluster);
+                    MaintenanceViewModel model =
+                            new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster);
                     model.openConfirmation(OperationType.SNAPSHOT);
                     if (operation != OperationType.SNAPSHOT) {
                         model.selectionProperty()
@@ -178,7 +179,7 @@ class MaintenanceDialogIT {
                     page.show(MaintenanceDialog.of(
                             operation,
                             model,
-                            new ChangedHostKeyAction(fake.context()),
+                            new ViewModelFactory(fake.adapters()).changedHostKey(fake.context()),
                             new FakeDesktopIntegration(),
                             fake.prepared.spec()));
                     return page;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.AcceptedRisks;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.EtcdSnapshot;
@@ -14,9 +16,8 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.page.run.ScriptedRun;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +39,7 @@ class MaintenanceViewModelIT {
     private void openCluster(FakeMonitoredCluster fakeCluster) {
         fake = fakeCluster;
         cluster = fake.createViewModel(0.5);
-        model = new MaintenanceViewModel(fake.context(), cluster);
+        model = new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster);
         model.onStart(started::add);
         cluster.onEnter();
     }
@@ -69,7 +70,7 @@ class MaintenanceViewModelIT {
         assertFalse(isReady());
         model.confirmationTextProperty().set("node3");
         model.confirm();
-        assertEquals(List.of("remove node3 " + new AcceptedRisks(true, false) + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node3 " + new AcceptedRisks(true, false) + " Optional.empty"), fake.calls);
         assertEquals(
                 List.of(OperationType.REMOVAL),
                 started.stream().map(PreparedPlan::operation).toList());
@@ -127,7 +128,7 @@ class MaintenanceViewModelIT {
         assertFalse(isReady(), "it was said of node3");
         model.volumeLossAcceptedProperty().set(true);
         model.confirm();
-        assertEquals(List.of("remove node2 " + new AcceptedRisks(false, true) + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node2 " + new AcceptedRisks(false, true) + " Optional.empty"), fake.calls);
     }
 
     @Test
@@ -140,7 +141,7 @@ class MaintenanceViewModelIT {
         assertEquals(fake.failure, model.volumesProperty().getValue().problem());
         fake.failure = Optional.empty();
         model.confirm();
-        assertEquals(List.of("remove node3 " + AcceptedRisks.NONE + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node3 " + AcceptedRisks.NONE + " Optional.empty"), fake.calls);
     }
 
     @Test
@@ -185,8 +186,8 @@ class MaintenanceViewModelIT {
         model.confirm();
         assertEquals(
                 List.of(
-                        "checkKit /media/stick/old.age " + SecretRef.checkPassphrase(),
-                        "checkKit /home/me/home.age " + SecretRef.recoveryPassphrase()),
+                        "verifyRecoveryKit /media/stick/old.age " + SecretRef.checkPassphrase(),
+                        "verifyRecoveryKit /home/me/home.age " + SecretRef.recoveryPassphrase()),
                 fake.calls);
         assertEquals(
                 Map.of(
@@ -225,7 +226,7 @@ class MaintenanceViewModelIT {
         fake.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("good"));
         model.openConfirmation(OperationType.SEALING_KEY);
         model.confirm();
-        assertEquals(List.of("newSealingKey"), fake.calls);
+        assertEquals(List.of("rotateSealingKey"), fake.calls);
         assertEquals(
                 List.of(OperationType.SEALING_KEY),
                 started.stream().map(PreparedPlan::operation).toList());
@@ -421,13 +422,12 @@ class MaintenanceViewModelIT {
         openCluster(3);
         List<Runnable> background = new ArrayList<>();
         PageContext slow = new PageContext(
-                fake.context().workbench(),
                 fake.draft,
                 fake.context().texts(),
                 Runnable::run,
                 background::add,
                 fake.context().clock());
-        model = new MaintenanceViewModel(slow, cluster);
+        model = new ViewModelFactory(fake.adapters()).maintenance(slow, cluster);
         model.onStart(started::add);
         model.openAndConfirm(OperationType.REMOVAL, "node2", "node2", true);
         model.cancel();
@@ -436,7 +436,7 @@ class MaintenanceViewModelIT {
         background.forEach(Runnable::run);
         assertEquals(List.of(), started);
         last.run();
-        assertEquals(List.of("remove node3 " + new AcceptedRisks(true, false) + " Optional.empty"), fake.calls);
+        assertEquals(List.of("removeNode node3 " + new AcceptedRisks(true, false) + " Optional.empty"), fake.calls);
         assertEquals(1, started.size());
     }
 }

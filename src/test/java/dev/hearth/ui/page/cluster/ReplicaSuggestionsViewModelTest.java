@@ -10,6 +10,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,8 @@ class ReplicaSuggestionsViewModelTest {
 
     private static ReplicaSuggestionsViewModel open(FakeMonitoredCluster fake) {
         ClusterViewModel cluster = fake.createViewModel(0.5);
-        ReplicaSuggestionsViewModel model = new ReplicaSuggestionsViewModel(fake.context(), cluster);
+        ReplicaSuggestionsViewModel model =
+                new ViewModelFactory(fake.adapters()).replicaSuggestions(fake.context(), cluster);
         cluster.onEnter();
         fake.completeDryRun(Map.of());
         return model;
@@ -58,7 +60,7 @@ class ReplicaSuggestionsViewModelTest {
         model.push(POSTGRES);
         assertEquals(Optional.of("abc1234"), model.stateProperty().getValue().pushed());
         model.decline(VOLUMES);
-        assertEquals(List.of("pushCopies postgres", "declineCopies volumes"), fake.calls);
+        assertEquals(List.of("pushReplicaIncrease postgres", "declineReplicaIncrease volumes"), fake.calls);
         assertEquals(List.of(ARGOCD), model.stateProperty().getValue().suggestions());
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.platform.GitOwnershipMarker;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.Problem;
@@ -17,9 +18,10 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.git.GitConnectionTestViewModel.Phase;
 import dev.hearth.ui.page.git.RepositoryContents.Ownership;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeGitRemotes;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,15 +36,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class GitViewModelIT {
     private static final String SSH_URL = "git@github.com:ann/home.git";
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final GitViewModel page = new GitViewModel(new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final GitViewModel page = new ViewModelFactory(adapters)
+            .git(new PageContext(
+                    draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
 
     @BeforeEach
     void open() {
         draft.set(UiSamples.draft());
-        workbench.hosts.pinned.add("github.com");
+        adapters.hosts.pinned.add("github.com");
     }
 
     private void type(String path, String text) {
@@ -95,13 +98,13 @@ class GitViewModelIT {
         assertEquals(
                 Optional.of(ProblemCode.GIT_TOKEN_MISSING),
                 page.field("git.token").problemProperty().get().map(Problem::code));
-        assertEquals(List.of(), workbench.git.opened);
+        assertEquals(List.of(), adapters.git.opened);
         type("git.token", "canary-token");
         assertEquals(List.of(), problems());
-        assertEquals(Optional.of(Secret.of("canary-token")), workbench.find(SecretRef.gitToken()));
+        assertEquals(Optional.of(Secret.of("canary-token")), adapters.find(SecretRef.gitToken()));
         assertFalse(draft.get().toString().contains("canary"));
         page.reset();
-        assertEquals(Map.of(), workbench.secrets);
+        assertEquals(Map.of(), adapters.secrets);
     }
 
     @ParameterizedTest
@@ -136,7 +139,7 @@ class GitViewModelIT {
                         .withGit(new ClusterDraft.Git(
                                 "", "https://oauth2:canary@git.example.com/home.git", "", "", ""))));
         assertFalse(draft.get().toString().contains("canary"));
-        assertEquals(Optional.of(Secret.of("canary")), workbench.find(SecretRef.gitToken()));
+        assertEquals(Optional.of(Secret.of("canary")), adapters.find(SecretRef.gitToken()));
     }
 
     @Test
@@ -144,34 +147,34 @@ class GitViewModelIT {
         type("git.kind", "https");
         type("git.place", "https://git.example.com/home.git");
         draft.open(draft.get().withName("lab"));
-        workbench.put(SecretRef.gitToken(), Secret.of("canary-kept"));
+        adapters.put(SecretRef.gitToken(), Secret.of("canary-kept"));
         type("git.place", "https://git.example.com/lab.git");
         page.toggleConnectionTest();
-        assertEquals(1, workbench.git.opened.size());
+        assertEquals(1, adapters.git.opened.size());
         type("git.place", "https://github.com/ann/lab.git");
         page.toggleConnectionTest();
         assertEquals(List.of("git.token GIT_TOKEN_MISSING"), problems());
         type("git.token", "canary-typed");
         type("git.place", "https://git.example.com/lab.git");
         page.onLeave();
-        assertEquals(Optional.empty(), workbench.find(SecretRef.gitToken()));
+        assertEquals(Optional.empty(), adapters.find(SecretRef.gitToken()));
         assertEquals("", page.field("git.token").textProperty().get());
-        assertEquals(1, workbench.git.opened.size());
+        assertEquals(1, adapters.git.opened.size());
     }
 
     @Test
     void confirmsUnknownHostKeyBeforeConnecting() {
-        workbench.hosts.pinned.clear();
+        adapters.hosts.pinned.clear();
         enterSshRepository();
         page.toggleConnectionTest();
         var question =
                 page.connectionTest().hostKeyCheck().promptProperty().get().orElseThrow();
         assertEquals("git-host-key", question.keyPrefix());
         assertEquals("github.com", question.keys().getFirst().access().host());
-        assertEquals(List.of(), workbench.git.opened);
+        assertEquals(List.of(), adapters.git.opened);
         question.answer().accept(false);
         assertEquals(Phase.NOT_RUN, phase());
-        assertTrue(workbench.hosts.pinned.isEmpty());
+        assertTrue(adapters.hosts.pinned.isEmpty());
         page.toggleConnectionTest();
         page.connectionTest()
                 .hostKeyCheck()
@@ -180,14 +183,14 @@ class GitViewModelIT {
                 .orElseThrow()
                 .answer()
                 .accept(true);
-        assertTrue(workbench.hosts.pinned.contains("github.com"));
+        assertTrue(adapters.hosts.pinned.contains("github.com"));
         assertEquals(Phase.SUCCEEDED, phase());
-        assertEquals(new GitTarget.Ssh(SSH_URL, "main", null), workbench.git.opened.getFirst());
+        assertEquals(new GitTarget.Ssh(SSH_URL, "main", null), adapters.git.opened.getFirst());
     }
 
     @Test
     void acceptsChangedHostKeyOnlyAfterConfirmation() {
-        workbench.hosts.changed.add("github.com");
+        adapters.hosts.changed.add("github.com");
         enterSshRepository();
         page.toggleConnectionTest();
         page.connectionTest()
@@ -197,8 +200,8 @@ class GitViewModelIT {
                 .orElseThrow()
                 .answer()
                 .accept(false);
-        assertEquals(Set.of("github.com"), workbench.hosts.changed);
-        assertEquals(List.of(), workbench.git.opened);
+        assertEquals(Set.of("github.com"), adapters.hosts.changed);
+        assertEquals(List.of(), adapters.git.opened);
         page.toggleConnectionTest();
         page.connectionTest()
                 .hostKeyCheck()
@@ -207,7 +210,7 @@ class GitViewModelIT {
                 .orElseThrow()
                 .answer()
                 .accept(true);
-        assertEquals(Set.of(), workbench.hosts.changed);
+        assertEquals(Set.of(), adapters.hosts.changed);
         assertEquals(Phase.SUCCEEDED, phase());
     }
 
@@ -221,10 +224,10 @@ class GitViewModelIT {
     })
     void classifiesRepositoryContents(String branch, String files, Ownership ownership) {
         if (!branch.isEmpty()) {
-            workbench.git.heads.put(branch, "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+            adapters.git.heads.put(branch, "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
         }
         if (!files.isEmpty()) {
-            List.of(files.split(" ")).forEach(file -> workbench.git.files.put(file, ""));
+            List.of(files.split(" ")).forEach(file -> adapters.git.files.put(file, ""));
         }
         enterSshRepository();
         page.toggleConnectionTest();
@@ -242,8 +245,8 @@ class GitViewModelIT {
 
     @Test
     void blocksOnForeignContentUntilDedicatedBranchIsChosen() {
-        workbench.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
-        workbench.git.files.put("src/Main.java", "");
+        adapters.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        adapters.git.files.put("src/Main.java", "");
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
@@ -263,14 +266,14 @@ class GitViewModelIT {
 
     @Test
     void blocksOnBranchOfAnotherCluster() {
-        workbench.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
-        workbench.git.files.put(
+        adapters.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        adapters.git.files.put(
                 GitOwnershipMarker.FILE,
                 GitOwnershipMarker.formatClusterLine(draft.get().name()));
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(List.of(), problems());
-        workbench.git.files.put(GitOwnershipMarker.FILE, GitOwnershipMarker.formatClusterLine("another"));
+        adapters.git.files.put(GitOwnershipMarker.FILE, GitOwnershipMarker.formatClusterLine("another"));
         page.toggleConnectionTest();
         assertEquals(
                 Ownership.ANOTHER,
@@ -287,7 +290,7 @@ class GitViewModelIT {
 
     @Test
     void clearsLocationWhenUserChoosesAnotherRepository() {
-        workbench.git.heads.put("master", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        adapters.git.heads.put("master", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
@@ -298,8 +301,8 @@ class GitViewModelIT {
 
     @Test
     void reportsForeignFolderAtLocationField() {
-        workbench.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
-        workbench.git.files.put("letters.txt", "");
+        adapters.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        adapters.git.files.put("letters.txt", "");
         type("git.kind", "folder");
         type("git.place", "~/letters");
         page.toggleConnectionTest();
@@ -317,7 +320,7 @@ class GitViewModelIT {
         "SSH_PASSPHRASE_WRONG, git.passphrase",
     })
     void reportsTestFailureAtRelevantField(ProblemCode code, String field) {
-        workbench.git.problem = Optional.of(Problem.blocking(code, Map.of()));
+        adapters.git.problem = Optional.of(Problem.blocking(code, Map.of()));
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(Phase.FAILED, phase());
@@ -328,7 +331,7 @@ class GitViewModelIT {
 
     @Test
     void failsWithReadOnlyKey() {
-        workbench.git.readOnly = true;
+        adapters.git.readOnly = true;
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(List.of("git.key GIT_READ_ONLY"), problems());
@@ -342,8 +345,8 @@ class GitViewModelIT {
         type("git.kind", "folder");
         type("git.place", "~/home-cluster");
         assertTrue(page.onPrimaryAction());
-        assertEquals(List.of(), workbench.git.opened, "a test would make the folder");
-        workbench.hosts.pinned.clear();
+        assertEquals(List.of(), adapters.git.opened, "a test would make the folder");
+        adapters.hosts.pinned.clear();
         enterSshRepository();
         assertEquals("Test and co_ntinue", page.primaryText().getValue());
         assertFalse(page.onPrimaryAction());
@@ -369,7 +372,7 @@ class GitViewModelIT {
         page.toggleConnectionTest();
         assertEquals(List.of("next"), navigations, "who only tests stays");
         type("git.branch", "other");
-        workbench.git.readOnly = true;
+        adapters.git.readOnly = true;
         assertFalse(page.onPrimaryAction());
         assertEquals(List.of("next"), navigations);
         assertEquals(List.of("git.key GIT_READ_ONLY"), problems());
@@ -379,7 +382,7 @@ class GitViewModelIT {
     void doesNotAdvanceWhenInputChangesDuringTest() {
         List<String> navigations = new ArrayList<>();
         page.onReady(() -> navigations.add("next"));
-        workbench.hosts.pinned.clear();
+        adapters.hosts.pinned.clear();
         enterSshRepository();
         assertFalse(page.onPrimaryAction());
         type("git.branch", "other");
@@ -400,7 +403,7 @@ class GitViewModelIT {
     void reportsUnreachableHostOnceWithoutBlocking() {
         List<String> navigations = new ArrayList<>();
         page.onReady(() -> navigations.add("next"));
-        workbench.git.problem = Optional.of(
+        adapters.git.problem = Optional.of(
                 Problem.blocking(ProblemCode.GIT_UNREACHABLE, Map.of()).withRetry(RetryHint.SOON));
         enterSshRepository();
         assertFalse(page.onPrimaryAction());

@@ -4,13 +4,15 @@ package dev.hearth.ui.page.git;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.Locale;
 import javafx.scene.Scene;
@@ -20,20 +22,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(HeadlessToolkit.class)
 class RepositoryCardIT {
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final DraftModel draft = new DraftModel(
-            workbench::check,
+            ClusterDraftValidator::validate,
             UiSamples.draft()
                     .withPlatform(
                             ClusterDraft.Platform.empty().withGit(new ClusterDraft.Git("https", "", "", "", ""))));
     private final Scene scene = Fx.get(() -> new Scene(new RepositoryCard(
-            new GitViewModel(new PageContext(
-                    workbench,
-                    draft,
-                    Texts.forLocale(Locale.ENGLISH),
-                    Runnable::run,
-                    Runnable::run,
-                    () -> UiSamples.NOW)),
+            new ViewModelFactory(adapters)
+                    .git(new PageContext(
+                            draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW)),
             Texts.forLocale(Locale.ENGLISH),
             new FakeDesktopIntegration())));
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -22,7 +22,7 @@ class SubnetMapLegendIT {
     /** In a subnet larger than a /24, an abbreviated address needs two octets. */
     @Test
     void showsAllNodesUnclippedInLargeSubnet() {
-        SessionFixture window = Fx.get(() -> SessionFixture.create(new FakeWorkbench()));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(new FakeAdapters()));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> window.session.openNew(UiSamples.draft()

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -49,10 +49,10 @@ class NodesPageIT {
     }
 
     private static Stage show(int width) {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        workbench.preflight = spec -> UiSamples.passingReport();
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.preflight = spec -> UiSamples.passingReport();
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), width, 700));
         Fx.run(() -> {
             window.session.openNew(UiSamples.draft());

@@ -7,21 +7,25 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
 import dev.hearth.adapter.storage.FolderClusterStore;
 import dev.hearth.adapter.storage.YamlPlanFiles;
+import dev.hearth.application.Adapters;
+import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.i18n.Texts;
+import dev.hearth.port.ClusterStore;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.port.RecoveryKitStore;
-import dev.hearth.ui.Workbench;
+import dev.hearth.port.RemoteHosts;
 import dev.hearth.ui.clusterimport.ClusterImport.Imported;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.testing.FakeRemoteHosts;
+import dev.hearth.ui.testing.IdleHomelab;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,25 +64,29 @@ class RecoveryKitImportViewModelIT {
         FakeRemoteHosts hosts = new FakeRemoteHosts();
         hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         RecoveryKitStore kits = new AgeRecoveryKits(home, WORK_FACTOR);
-        Workbench workbench = (Workbench) Proxy.newProxyInstance(
-                Workbench.class.getClassLoader(),
-                new Class<?>[] {Workbench.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "clusters" -> clusters;
-                    case "recoveryKits" -> kits;
-                    case "planFiles" -> new YamlPlanFiles();
-                    case "hosts" -> hosts;
-                    case "check" -> ClusterDraftValidator.validate((ClusterDraft) arguments[0]);
-                    default -> throw new UnsupportedOperationException(method.toString());
-                });
+        Adapters adapters = new ForwardingAdapters(IdleHomelab.ADAPTERS) {
+            @Override
+            public ClusterStore clusters() {
+                return clusters;
+            }
+
+            @Override
+            public RecoveryKitStore recoveryKits() {
+                return kits;
+            }
+
+            @Override
+            public RemoteHosts hosts() {
+                return hosts;
+            }
+        };
         PageContext context = new PageContext(
-                workbench,
-                new DraftModel(workbench::check, ClusterDraft.empty()),
+                new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty()),
                 Texts.forLocale(Locale.ENGLISH),
                 Runnable::run,
                 Runnable::run,
                 () -> UiSamples.NOW);
-        model = new RecoveryKitImportViewModel(context);
+        model = new ViewModelFactory(adapters).recoveryKitImport(context);
         model.arrival().onImported(imported::add);
         Path plan = home.resolve("plan.yaml");
         new YamlPlanFiles().write(DRAFT, plan);

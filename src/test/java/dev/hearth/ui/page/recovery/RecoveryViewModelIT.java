@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -16,8 +17,9 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,10 +35,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecoveryViewModelIT {
     private static final Path KIT = Path.of("~/hearth-home.kit.age");
     private static final String STRONG_PASSPHRASE = "lantern-orbit-mussel-thirteen";
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final RecoveryViewModel page = new RecoveryViewModel(new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final RecoveryViewModel page = new ViewModelFactory(adapters)
+            .recovery(new PageContext(
+                    draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
 
     @BeforeEach
     void open() {
@@ -62,7 +65,7 @@ class RecoveryViewModelIT {
         assertEquals(List.of("recovery.repeat PASSPHRASE_DIFFERS"), problems());
         type("recovery.repeat", STRONG_PASSPHRASE);
         assertEquals(List.of(), problems());
-        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), workbench.find(SecretRef.recoveryPassphrase()));
+        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), adapters.find(SecretRef.recoveryPassphrase()));
         assertFalse(draft.get().toString().contains(STRONG_PASSPHRASE));
     }
 
@@ -123,7 +126,7 @@ class RecoveryViewModelIT {
         assertEquals(List.of("recovery.restore-passphrase FIELD_EMPTY"), problems());
         type("recovery.restore-passphrase", "older");
         assertEquals(List.of(), problems());
-        assertEquals(Optional.of(Secret.of("older")), workbench.find(SecretRef.restorePassphrase()));
+        assertEquals(Optional.of(Secret.of("older")), adapters.find(SecretRef.restorePassphrase()));
     }
 
     @Test
@@ -159,12 +162,12 @@ class RecoveryViewModelIT {
     @Test
     void decryptsExistingKitWhenPassphraseIsEntered() {
         assertEquals(ExistingKitCheck.Phase.ABSENT, existingKitPhase());
-        workbench.recoveryKits.passphrases.put(KIT, STRONG_PASSPHRASE);
+        adapters.recoveryKits.passphrases.put(KIT, STRONG_PASSPHRASE);
         page.onEnter();
         assertEquals(ExistingKitCheck.Phase.LOCKED, existingKitPhase());
         type("recovery.passphrase", "another-orbit-mussel-thirteen");
         type("recovery.repeat", "another-orbit-mussel-thirteen");
-        assertEquals(0, workbench.recoveryKits.openCount, "not while somebody types");
+        assertEquals(0, adapters.recoveryKits.openCount, "not while somebody types");
         page.field("recovery.passphrase").markTouched();
         assertEquals(List.of("recovery.passphrase KIT_PASSPHRASE_WRONG"), problems());
         type("recovery.passphrase", STRONG_PASSPHRASE);
@@ -176,19 +179,19 @@ class RecoveryViewModelIT {
                 List.of("sealing-keys.yaml", "server-token"),
                 List.copyOf(page.existingKitProperty().getValue().files()));
         page.field("recovery.passphrase").markTouched();
-        assertEquals(2, workbench.recoveryKits.openCount, "the same is not opened again");
+        assertEquals(2, adapters.recoveryKits.openCount, "the same is not opened again");
     }
 
     @Test
     void restoresFromExistingKitOnRequest() {
-        workbench.recoveryKits.passphrases.put(KIT, STRONG_PASSPHRASE);
+        adapters.recoveryKits.passphrases.put(KIT, STRONG_PASSPHRASE);
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         page.field("recovery.passphrase").markTouched();
         assertFalse(page.restoresFromExistingKit());
         page.restoreFromExistingKit();
         assertEquals(KIT.toString(), draft.get().platform().recovery().restore());
-        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), workbench.find(SecretRef.restorePassphrase()));
+        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), adapters.find(SecretRef.restorePassphrase()));
         assertEquals(true, page.restoresFromExistingKit());
         assertEquals(List.of(), problems());
     }
@@ -201,7 +204,7 @@ class RecoveryViewModelIT {
         type("recovery.restore-passphrase", "older");
         page.field("recovery.restore").markTouched();
         assertEquals(List.of("recovery.restore KIT_MISSING"), problems());
-        workbench.recoveryKits.passphrases.put(Path.of("/mnt/stick/old.kit.age"), "oldest");
+        adapters.recoveryKits.passphrases.put(Path.of("/mnt/stick/old.kit.age"), "oldest");
         page.onEnter();
         assertEquals(List.of("recovery.restore-passphrase KIT_PASSPHRASE_WRONG"), problems());
         type("recovery.restore-passphrase", "oldest");
@@ -214,13 +217,13 @@ class RecoveryViewModelIT {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         page.reset();
-        assertEquals(Map.of(), workbench.secrets);
+        assertEquals(Map.of(), adapters.secrets);
         assertEquals("", page.field("recovery.repeat").textProperty().get());
         assertEquals(List.of("recovery.passphrase FIELD_EMPTY"), problems());
-        workbench.put(SecretRef.recoveryPassphrase(), Secret.of("typed where a node was added"));
-        workbench.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
+        adapters.put(SecretRef.recoveryPassphrase(), Secret.of("typed where a node was added"));
+        adapters.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
         page.reset();
-        assertEquals(Map.of(), workbench.secrets);
+        assertEquals(Map.of(), adapters.secrets);
     }
 
     @Test

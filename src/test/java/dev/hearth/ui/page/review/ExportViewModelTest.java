@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,17 +29,17 @@ class ExportViewModelTest {
     @TempDir
     Path folder;
 
-    private final PracticeWorkbench workbench = PracticeWorkbench.create();
-    private final ClusterDraft initialDraft = workbench
-            .initialDraft()
-            .withPlatform(workbench.initialDraft().platform().withScope("control-plane"));
-    private final DraftModel draft = new DraftModel(workbench::check, initialDraft);
-    private final ExportViewModel model = new ExportViewModel(new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, InstantSource.system()));
+    private final PracticeAdapters adapters = PracticeAdapters.create();
+    private final ClusterDraft initialDraft = adapters.initialDraft()
+            .withPlatform(adapters.initialDraft().platform().withScope("control-plane"));
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, initialDraft);
+    private final ExportViewModel model = new ViewModelFactory(adapters)
+            .export(new PageContext(
+                    draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, InstantSource.system()));
 
     @AfterEach
     void close() {
-        workbench.close();
+        adapters.close();
     }
 
     @Test
@@ -46,7 +48,7 @@ class ExportViewModelTest {
         model.savePlan(file);
         assertEquals(Optional.of(file), model.stateProperty().getValue().value());
         assertEquals("practice.hearth.yaml", file.getFileName().toString());
-        assertEquals(initialDraft, workbench.planFiles().read(file).draft());
+        assertEquals(initialDraft, adapters.planFiles().read(file).draft());
     }
 
     @Test

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.run.ActiveRun;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -15,8 +17,8 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight;
 import dev.hearth.simulator.clock.FastForwardClock;
-import dev.hearth.ui.Workbench.ActiveRun;
 import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,15 +32,14 @@ import org.junit.jupiter.api.Test;
 
 /** Reviews an interrupted build, whose remaining work is found by probing the nodes. */
 class ResumeBuildReviewIT {
-    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
-    private final ClusterDraft initialDraft = workbench
-            .initialDraft()
-            .withPlatform(workbench.initialDraft().platform().withScope("control-plane"));
-    private final DraftModel draft = new DraftModel(workbench::check, initialDraft);
+    private final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
+    private final ClusterDraft initialDraft = adapters.initialDraft()
+            .withPlatform(adapters.initialDraft().platform().withScope("control-plane"));
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, initialDraft);
 
     @AfterEach
     void close() {
-        workbench.close();
+        adapters.close();
     }
 
     @Test
@@ -56,13 +57,13 @@ class ResumeBuildReviewIT {
     void requiresPreflightOnlyForNewMachine() throws Exception {
         pinHostKeys();
         List<Preflight.Finding> findings =
-                workbench.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE);
+                adapters.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE);
         assertTrue(requiresPreflight());
         runInterruptedBuild();
         assertFalse(requiresPreflight(), "two of the machines have no k3s yet, and are those that were checked");
         assertEquals(
                 findings,
-                workbench.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE),
+                adapters.preflight().inspect(draft.spec().orElseThrow()).unresolved(PreflightDecisions.NONE),
                 "whoever checks them all the same finds nothing else");
         replaceLastNode();
         assertTrue(requiresPreflight(), "another machine has its name");
@@ -84,32 +85,37 @@ class ResumeBuildReviewIT {
 
     private void pinHostKeys() throws Exception {
         for (var node : draft.spec().orElseThrow().nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
     }
 
     private void runInterruptedBuild() throws Exception {
         pinHostKeys();
         CompletableFuture<ActiveRun> handle = new CompletableFuture<>();
-        handle.complete(workbench.start(
-                workbench.prepare(draft.spec().orElseThrow()),
-                RunEvent.Mode.APPLY,
-                entry -> {
-                    if (entry.event() instanceof RunEvent.StepDone done
-                            && done.step().value().equals("cluster/start-server")) {
-                        handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
-                    }
-                },
-                line -> {}));
+        handle.complete(adapters.useCases()
+                .runPlan()
+                .start(
+                        adapters.useCases().buildCluster().plan(draft.spec().orElseThrow()),
+                        RunEvent.Mode.APPLY,
+                        entry -> {
+                            if (entry.event() instanceof RunEvent.StepDone done
+                                    && done.step().value().equals("cluster/start-server")) {
+                                handle.thenAccept(run -> run.cancel(RunEvent.CancelMode.NOW));
+                            }
+                        },
+                        line -> {}));
         assertEquals(RunEvent.Outcome.CANCELLED, handle.join().await());
     }
 
     private void finishBuild() throws Exception {
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(
-                                workbench.prepare(draft.spec().orElseThrow()),
+                                adapters.useCases()
+                                        .buildCluster()
+                                        .plan(draft.spec().orElseThrow()),
                                 RunEvent.Mode.APPLY,
                                 entry -> {},
                                 line -> {})
@@ -122,8 +128,9 @@ class ResumeBuildReviewIT {
 
     private ReviewViewModel review() throws Exception {
         ConcurrentLinkedQueue<Runnable> ui = new ConcurrentLinkedQueue<>();
-        ReviewViewModel model = new ReviewViewModel(new PageContext(
-                workbench, draft, Texts.forLocale(Locale.ENGLISH), ui::add, Runnable::run, workbench.clock()));
+        ReviewViewModel model = new ViewModelFactory(adapters)
+                .review(new PageContext(
+                        draft, Texts.forLocale(Locale.ENGLISH), ui::add, Runnable::run, adapters.clock()));
         model.setPreflightBlocker(() -> Optional.of(Problem.blocking(ProblemCode.CHECKS_OPEN, Map.of())));
         model.onEnter();
         while (model.stateProperty().get().phase() != ReviewViewModel.Phase.FINISHED) {

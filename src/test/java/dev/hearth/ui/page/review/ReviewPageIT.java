@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.problem.Problem;
@@ -26,6 +27,7 @@ import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.List;
 import java.util.Locale;
@@ -47,18 +49,18 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Uses a large real plan: four machines with the full platform, one of which must reboot. */
 @ExtendWith(HeadlessToolkit.class)
 class ReviewPageIT {
-    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
-    private final DraftModel draft = new DraftModel(workbench::check, largeDraft());
+    private final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, largeDraft());
     private ReviewViewModel model;
     private Stage stage;
 
     @AfterEach
     void close() {
-        workbench.close();
+        adapters.close();
     }
 
     private ClusterDraft largeDraft() {
-        ClusterDraft first = workbench.initialDraft();
+        ClusterDraft first = adapters.initialDraft();
         return first.withNodes(Stream.concat(
                                 first.nodes().stream(),
                                 Stream.of(new ClusterDraft.Node(
@@ -77,24 +79,23 @@ class ReviewPageIT {
 
     @Test
     void collapsesAndFiltersLargePlan() throws Exception {
-        workbench.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, true);
-        workbench.secrets().put(SecretRef.dnsCredential(), Secret.of("practice-credential"));
+        adapters.homelab().setFault(SimulatedFault.NO_MEMORY_CGROUP, true);
+        adapters.secrets().put(SecretRef.dnsCredential(), Secret.of("practice-credential"));
         for (NodeSpec node :
                 Objects.requireNonNull(draft.validationProperty().get().spec()).nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
         stage = Fx.get(() -> {
             PageContext context = new PageContext(
-                    workbench,
                     draft,
                     Texts.forLocale(Locale.ENGLISH),
                     UiThread.executor(),
                     task -> Thread.ofVirtual().start(task),
                     () -> UiSamples.NOW);
-            model = new ReviewViewModel(context);
+            model = new ViewModelFactory(adapters).review(context);
             ReviewPage page = new ReviewPage(
                     model,
-                    new ExportViewModel(context),
+                    new ViewModelFactory(adapters).export(context),
                     context.texts(),
                     context.clock(),
                     new FakeDesktopIntegration());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -15,8 +16,9 @@ import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.dryrun.ChangeFilter;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,21 +30,18 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the review counts and blocks, without a toolkit or threads. */
 class ReviewViewModelTest {
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final ReviewViewModel review = new ReviewViewModel(new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final ReviewViewModel review = new ViewModelFactory(adapters)
+            .review(new PageContext(
+                    draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
 
     @Test
     void possibleRebootBlocksBuildDuringDryRun() {
         List<Runnable> background = new ArrayList<>();
-        ReviewViewModel slow = new ReviewViewModel(new PageContext(
-                workbench,
-                draft,
-                Texts.forLocale(Locale.ENGLISH),
-                Runnable::run,
-                background::add,
-                () -> UiSamples.NOW));
+        ReviewViewModel slow = new ViewModelFactory(adapters)
+                .review(new PageContext(
+                        draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, () -> UiSamples.NOW));
         draft.set(UiSamples.draft()
                 .withDecisions(new PreflightDecisions(Set.of(), Set.of("node2/os.cgroup", "node3/time.sync"))));
         slow.onEnter();
@@ -61,7 +60,7 @@ class ReviewViewModelTest {
 
     @Test
     void sortsBlockingProblemsBeforeWarnings() {
-        workbench.planProblem =
+        adapters.planProblem =
                 Optional.of(Problem.blocking(ProblemCode.MIRROR_UNREACHABLE, Map.of("mirror", "http://mirror")));
         draft.set(UiSamples.draft().withNodes(UiSamples.draft().nodes().subList(0, 2)));
         review.onEnter();
@@ -100,15 +99,11 @@ class ReviewViewModelTest {
     @Test
     void keepsContinueLabelDuringNewDryRun() {
         List<Runnable> background = new ArrayList<>();
-        ReviewViewModel slow = new ReviewViewModel(new PageContext(
-                workbench,
-                draft,
-                Texts.forLocale(Locale.ENGLISH),
-                Runnable::run,
-                background::add,
-                () -> UiSamples.NOW));
+        ReviewViewModel slow = new ViewModelFactory(adapters)
+                .review(new PageContext(
+                        draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, () -> UiSamples.NOW));
         draft.set(UiSamples.draft());
-        workbench.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
         slow.onEnter();
         while (!background.isEmpty()) {
             background.removeFirst().run();

@@ -3,16 +3,18 @@ package dev.hearth.ui.page.review;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Theme;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.Locale;
 import javafx.scene.Scene;
@@ -24,16 +26,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(HeadlessToolkit.class)
 class ScriptDialogIT {
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final PageContext context = new PageContext(
-            workbench,
-            new DraftModel(workbench::check, UiSamples.draft()),
+            new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
             Texts.forLocale(Locale.ENGLISH),
             Runnable::run,
             Runnable::run,
             () -> UiSamples.NOW);
-    private final ReviewViewModel model = new ReviewViewModel(context);
-    private final ExportViewModel exports = new ExportViewModel(context);
+    private final ReviewViewModel model = new ViewModelFactory(adapters).review(context);
+    private final ExportViewModel exports = new ViewModelFactory(adapters).export(context);
 
     /** List views consume the Escape key themselves. */
     @Test

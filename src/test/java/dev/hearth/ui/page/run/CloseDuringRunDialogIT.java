@@ -4,15 +4,16 @@ package dev.hearth.ui.page.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.OperationType;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.ClippingCheck;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -40,12 +41,8 @@ class CloseDuringRunDialogIT {
         for (OperationType operation : OperationType.values()) {
             for (Locale language : List.of(Locale.ENGLISH, Locale.GERMAN)) {
                 Alert alert = Fx.get(() -> {
-                    RunViewModel running = new RunViewModel(
-                            scenario.workbench(),
-                            scenario.draft,
-                            Texts.forLocale(language),
-                            scenario::now,
-                            new FrameBatchRelay());
+                    RunViewModel running = new ViewModelFactory(scenario.adapters())
+                            .run(scenario.draft, Texts.forLocale(language), scenario::now, new FrameBatchRelay());
                     scenario.draft.preparedProperty().set(Optional.of(scenario.prepared.withOperation(operation)));
                     running.onEnter();
                     return new CloseDuringRunDialog(running).show(stage, () -> {});
@@ -71,14 +68,14 @@ class CloseDuringRunDialogIT {
     /** Returns the text of the header's inline stop confirmation. */
     private String inlineStopQuestion(Stage stage, OperationType operation, Texts language) {
         RunHeader header = Fx.get(() -> {
-            RunViewModel running = new RunViewModel(
-                    scenario.workbench(), scenario.draft, language, scenario::now, new FrameBatchRelay());
+            RunViewModel running = new ViewModelFactory(scenario.adapters())
+                    .run(scenario.draft, language, scenario::now, new FrameBatchRelay());
             scenario.draft.preparedProperty().set(Optional.of(scenario.prepared.withOperation(operation)));
             running.onEnter();
             RunHeader shown = new RunHeader(
                     running,
                     () -> {},
-                    new LockTakeover(running, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters()).lockTakeover(running, Runnable::run, Runnable::run),
                     () -> {});
             ((StackPane) stage.getScene().getRoot()).getChildren().setAll(shown);
             ((Button) shown.lookup("#run-stop")).fire();
@@ -97,8 +94,8 @@ class CloseDuringRunDialogIT {
     void escapeKeepsRunGoing() {
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, new StackPane(), 640, 400));
         List<String> closed = new ArrayList<>();
-        RunViewModel model = Fx.get(() ->
-                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new FrameBatchRelay()));
+        RunViewModel model = Fx.get(() -> new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new FrameBatchRelay()));
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         Alert alert = Fx.get(() -> {
             model.onEnter();
@@ -116,8 +113,8 @@ class CloseDuringRunDialogIT {
     void lastAnswerDecidesWhetherWindowCloses() {
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         RunViewModel model = Fx.get(() -> {
-            RunViewModel running =
-                    new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new FrameBatchRelay());
+            RunViewModel running = new ViewModelFactory(scenario.adapters())
+                    .run(scenario.draft, texts, scenario::now, new FrameBatchRelay());
             running.onEnter();
             return running;
         });

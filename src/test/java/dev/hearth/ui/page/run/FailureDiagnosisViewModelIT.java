@@ -24,6 +24,7 @@ import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,9 +81,9 @@ class FailureDiagnosisViewModelIT {
     @Test
     void includesCausesInReport() {
         RunViewModel model =
-                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
-        FailureDiagnosisViewModel causes = new FailureDiagnosisViewModel(
-                model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run);
+                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
+                .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run);
         scenario.diagnosis = diagnosisFinding(CLOCK, PORTS);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.onEnter();
@@ -98,9 +99,9 @@ class FailureDiagnosisViewModelIT {
     @Test
     void diagnosesFailureAndAddsRemediationToPlan() {
         RunViewModel model =
-                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
-        FailureDiagnosisViewModel causes = new FailureDiagnosisViewModel(
-                model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run);
+                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
+                .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run);
         scenario.diagnosis = diagnosisFinding(CLOCK, DISK);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.begin(scenario.prepared);
@@ -139,9 +140,9 @@ class FailureDiagnosisViewModelIT {
     void startsOnceWhenPressedTwice() {
         List<Runnable> pending = new ArrayList<>();
         RunViewModel model =
-                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
-        FailureDiagnosisViewModel causes =
-                new FailureDiagnosisViewModel(model, scenario.draft, scenario.workbench(), Runnable::run, pending::add);
+                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
+                .failureDiagnosis(model, scenario.draft, Runnable::run, pending::add);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.begin(scenario.prepared);
         scenario.runUntilJoins()
@@ -157,9 +158,9 @@ class FailureDiagnosisViewModelIT {
     @Test
     void keepsStateWhenStartIsRefused() {
         RunViewModel model =
-                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
-        FailureDiagnosisViewModel causes = new FailureDiagnosisViewModel(
-                model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run);
+                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
+                .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run);
         scenario.diagnosis = diagnosisFinding(CLOCK);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.begin(scenario.prepared);
@@ -191,9 +192,9 @@ class FailureDiagnosisViewModelIT {
     void doesNotStartAfterUserLeavesPage() {
         List<Runnable> pending = new ArrayList<>();
         RunViewModel model =
-                new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
-        FailureDiagnosisViewModel causes =
-                new FailureDiagnosisViewModel(model, scenario.draft, scenario.workbench(), Runnable::run, pending::add);
+                new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        FailureDiagnosisViewModel causes = new ViewModelFactory(scenario.adapters())
+                .failureDiagnosis(model, scenario.draft, Runnable::run, pending::add);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.begin(scenario.prepared);
         scenario.runUntilJoins()
@@ -284,16 +285,16 @@ class FailureDiagnosisViewModelIT {
     }
 
     private Stage open(ScriptedRun uiScenario, Theme theme) {
-        RunViewModel model = new RunViewModel(
-                uiScenario.workbench(), uiScenario.draft, texts, uiScenario::now, new FrameBatchRelay());
+        RunViewModel model = new ViewModelFactory(uiScenario.adapters())
+                .run(uiScenario.draft, texts, uiScenario::now, new FrameBatchRelay());
         uiScenario.draft.preparedProperty().set(Optional.of(uiScenario.prepared));
         return Fx.get(() -> {
             RunPage page = new RunPage(
                     model,
-                    new LockTakeover(model, uiScenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(uiScenario.adapters()).lockTakeover(model, Runnable::run, Runnable::run),
                     uiScenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            model, uiScenario.draft, uiScenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(uiScenario.adapters())
+                            .failureDiagnosis(model, uiScenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(model, new FakeDesktopIntegration(), Runnable::run, Runnable::run));
             Stage opened = Screenshots.show(theme, (Parent) page.view(), 1035, 690);
             model.onEnter();

@@ -18,6 +18,7 @@ import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -79,8 +80,9 @@ class LockTakeoverIT {
     @Test
     void doesNotRetryAfterUserLeavesPage() {
         List<Runnable> pending = new ArrayList<>();
-        model = new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
-        LockTakeover lockTakeover = new LockTakeover(model, scenario.workbench(), Runnable::run, pending::add);
+        model = new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
+        LockTakeover lockTakeover =
+                new ViewModelFactory(scenario.adapters()).lockTakeover(model, Runnable::run, pending::add);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         model.begin(scenario.prepared);
         failWith(ProblemCode.CLUSTER_LOCK_STALE);
@@ -140,20 +142,19 @@ class LockTakeoverIT {
     }
 
     private Stage open(Theme theme) {
-        model = new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new FrameBatchRelay());
+        model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new FrameBatchRelay());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
-        LockTakeover lockTakeover = new LockTakeover(
-                model,
-                scenario.workbench(),
-                UiThread.executor(),
-                task -> Thread.ofVirtual().start(task));
+        LockTakeover lockTakeover = new ViewModelFactory(scenario.adapters())
+                .lockTakeover(
+                        model, UiThread.executor(), task -> Thread.ofVirtual().start(task));
         return Fx.get(() -> {
             RunPage page = new RunPage(
                     model,
                     lockTakeover,
                     scenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters())
+                            .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(model, desktop, Runnable::run, Runnable::run));
             Stage stage = Screenshots.show(theme, (Parent) page.view(), 1035, 690);
             model.onEnter();

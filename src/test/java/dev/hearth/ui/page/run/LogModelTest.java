@@ -4,8 +4,8 @@ package dev.hearth.ui.page.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.ui.Workbench.LogLevel;
-import dev.hearth.ui.Workbench.LogLine;
+import dev.hearth.application.run.LogLevel;
+import dev.hearth.application.run.LogLine;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

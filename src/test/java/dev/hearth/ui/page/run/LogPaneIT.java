@@ -10,6 +10,7 @@ import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,12 +28,8 @@ class LogPaneIT {
     private final ScriptedRun scenario = new ScriptedRun(3);
 
     private Stage open() {
-        RunViewModel model = new RunViewModel(
-                scenario.workbench(),
-                scenario.draft,
-                Texts.forLocale(Locale.ENGLISH),
-                scenario::now,
-                new FrameBatchRelay());
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new FrameBatchRelay());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         return Fx.get(() -> {
             LogPane pane = new LogPane(model);

@@ -16,6 +16,7 @@ import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -36,19 +37,15 @@ class RunHostKeyChangeIT {
         scenario.hosts.pinned.addAll(Set.of("192.168.5.11", "192.168.5.12", "192.168.5.13"));
         scenario.hosts.changed.add("192.168.5.12");
         Stage stage = Fx.get(() -> {
-            RunViewModel model = new RunViewModel(
-                    scenario.workbench(),
-                    scenario.draft,
-                    Texts.forLocale(Locale.ENGLISH),
-                    scenario::now,
-                    new DirectRelay());
+            RunViewModel model = new ViewModelFactory(scenario.adapters())
+                    .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new DirectRelay());
             scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
             RunPage page = new RunPage(
                     model,
-                    new LockTakeover(model, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters()).lockTakeover(model, Runnable::run, Runnable::run),
                     scenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters())
+                            .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(model, new FakeDesktopIntegration(), Runnable::run, Runnable::run));
             Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             model.onEnter();

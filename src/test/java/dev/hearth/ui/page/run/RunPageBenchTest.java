@@ -4,10 +4,10 @@ package dev.hearth.ui.page.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.hearth.application.run.LogLevel;
+import dev.hearth.application.run.LogLine;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.LogLevel;
-import dev.hearth.ui.Workbench.LogLine;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.graph.GraphModel;
 import dev.hearth.ui.graph.GraphView;
@@ -18,6 +18,7 @@ import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,12 +45,8 @@ class RunPageBenchTest {
     @Test
     void measuresLogThroughput() {
         ScriptedRun scenario = new ScriptedRun(3);
-        RunViewModel model = new RunViewModel(
-                scenario.workbench(),
-                scenario.draft,
-                Texts.forLocale(Locale.ENGLISH),
-                scenario::now,
-                new FrameBatchRelay());
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new FrameBatchRelay());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         List<Long> frames = new ArrayList<>();
         AnimationTimer frameRecorder = new AnimationTimer() {
@@ -61,10 +58,10 @@ class RunPageBenchTest {
         Stage stage = Fx.get(() -> {
             RunPage page = new RunPage(
                     model,
-                    new LockTakeover(model, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters()).lockTakeover(model, Runnable::run, Runnable::run),
                     scenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters())
+                            .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(model, desktop, Runnable::run, Runnable::run));
             Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             model.onEnter();
@@ -114,20 +111,16 @@ class RunPageBenchTest {
     @Test
     void measuresIdleCpuUsage() throws Exception {
         ScriptedRun scenario = new ScriptedRun(3);
-        RunViewModel model = new RunViewModel(
-                scenario.workbench(),
-                scenario.draft,
-                Texts.forLocale(Locale.ENGLISH),
-                scenario::now,
-                new FrameBatchRelay());
+        RunViewModel model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new FrameBatchRelay());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         Stage stage = Fx.get(() -> {
             RunPage page = new RunPage(
                     model,
-                    new LockTakeover(model, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters()).lockTakeover(model, Runnable::run, Runnable::run),
                     scenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters())
+                            .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(model, desktop, Runnable::run, Runnable::run));
             Stage shown = Screenshots.show(Theme.LIGHT, (Parent) page.view(), 1035, 690);
             model.onEnter();

@@ -19,6 +19,7 @@ import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,15 +62,16 @@ class RunPageIT {
     private RunPage page;
 
     private Stage open(Theme theme) {
-        model = new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new FrameBatchRelay());
+        model = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, texts, scenario::now, new FrameBatchRelay());
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         return Fx.get(() -> {
             page = new RunPage(
                     model,
-                    new LockTakeover(model, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters()).lockTakeover(model, Runnable::run, Runnable::run),
                     scenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            model, scenario.draft, scenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(scenario.adapters())
+                            .failureDiagnosis(model, scenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(model, desktop, Runnable::run, Runnable::run));
             Stage stage = Screenshots.show(theme, (Parent) page.view(), WIDTH, HEIGHT);
             model.onEnter();
@@ -107,16 +109,17 @@ class RunPageIT {
                         ProblemCode.IMAGE_UNREACHABLE, Map.of("image", "docker.io/library/traefik:v3", "node", "node2"))
                 .withDetail("dial tcp: lookup registry-1.docker.io on 192.168.5.1:53: no such host");
         ScriptedRun otherScenario = new ScriptedRun(3);
-        RunViewModel stalledModel = new RunViewModel(
-                otherScenario.workbench(), otherScenario.draft, texts, otherScenario::now, new FrameBatchRelay());
+        RunViewModel stalledModel = new ViewModelFactory(otherScenario.adapters())
+                .run(otherScenario.draft, texts, otherScenario::now, new FrameBatchRelay());
         otherScenario.draft.preparedProperty().set(Optional.of(otherScenario.prepared));
         Stage stage = Fx.get(() -> {
             RunPage shown = new RunPage(
                     stalledModel,
-                    new LockTakeover(stalledModel, otherScenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(otherScenario.adapters())
+                            .lockTakeover(stalledModel, Runnable::run, Runnable::run),
                     otherScenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            stalledModel, otherScenario.draft, otherScenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(otherScenario.adapters())
+                            .failureDiagnosis(stalledModel, otherScenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(stalledModel, desktop, Runnable::run, Runnable::run));
             Stage opened = Screenshots.show(Theme.LIGHT, (Parent) shown.view(), WIDTH, HEIGHT);
             stalledModel.onEnter();
@@ -475,16 +478,16 @@ class RunPageIT {
     @Test
     void previewsReportBeforeSaving() {
         ScriptedRun otherScenario = new ScriptedRun(3);
-        RunViewModel failed = new RunViewModel(
-                otherScenario.workbench(), otherScenario.draft, texts, otherScenario::now, new FrameBatchRelay());
+        RunViewModel failed = new ViewModelFactory(otherScenario.adapters())
+                .run(otherScenario.draft, texts, otherScenario::now, new FrameBatchRelay());
         otherScenario.draft.preparedProperty().set(Optional.of(otherScenario.prepared));
         Stage stage = Fx.get(() -> {
             RunPage shown = new RunPage(
                     failed,
-                    new LockTakeover(failed, otherScenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(otherScenario.adapters()).lockTakeover(failed, Runnable::run, Runnable::run),
                     otherScenario.newHostKeys(),
-                    new FailureDiagnosisViewModel(
-                            failed, otherScenario.draft, otherScenario.workbench(), Runnable::run, Runnable::run),
+                    new ViewModelFactory(otherScenario.adapters())
+                            .failureDiagnosis(failed, otherScenario.draft, Runnable::run, Runnable::run),
                     new RunReportViewModel(failed, desktop, Runnable::run, Runnable::run));
             Stage opened = Screenshots.show(Theme.LIGHT, (Parent) shown.view(), WIDTH, HEIGHT);
             failed.onEnter();

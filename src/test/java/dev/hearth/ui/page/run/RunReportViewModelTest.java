@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.LogLine;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.LogLine;
 import dev.hearth.ui.steps.StepDetail.Fact;
 import dev.hearth.ui.testing.DirectRelay;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ class RunReportViewModelTest {
     private final ScriptedRun scenario = new ScriptedRun(3);
     private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
     private final RunViewModel model =
-            new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, new DirectRelay());
+            new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, new DirectRelay());
     private final RunReportViewModel reports = new RunReportViewModel(model, desktop, Runnable::run, Runnable::run);
 
     @TempDir
@@ -57,8 +58,8 @@ class RunReportViewModelTest {
 
     @Test
     void reportIsUntranslatedInAnyUiLanguage() {
-        RunViewModel german = new RunViewModel(
-                scenario.workbench(), scenario.draft, Texts.forLocale(Locale.GERMAN), scenario::now, new DirectRelay());
+        RunViewModel german = new ViewModelFactory(scenario.adapters())
+                .run(scenario.draft, Texts.forLocale(Locale.GERMAN), scenario::now, new DirectRelay());
         german.onEnter();
         scenario.start()
                 .logOutput("node1/config", "restart k3s on node1")

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.LogLevel;
+import dev.hearth.application.run.LogLine;
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.UnreachableNodeEvidence;
 import dev.hearth.domain.problem.Problem;
@@ -15,10 +18,9 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.LogLevel;
 import dev.hearth.ui.steps.StepDetail;
 import dev.hearth.ui.steps.StepDetail.Fact;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageModel;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +48,7 @@ class RunViewModelIT {
 
     @BeforeEach
     void prepare() {
-        model = new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, DIRECT);
+        model = new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, DIRECT);
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
     }
 
@@ -259,7 +261,7 @@ class RunViewModelIT {
                 return queue::add;
             }
         };
-        model = new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, batched);
+        model = new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, batched);
         List<String> notifications = new ArrayList<>();
         model.addStepListener((ordinal, status) -> notifications.add(ordinal + " " + status));
         model.onEnter();
@@ -279,7 +281,7 @@ class RunViewModelIT {
                 return batch::add;
             }
         };
-        model = new RunViewModel(scenario.workbench(), scenario.draft, texts, scenario::now, batched);
+        model = new ViewModelFactory(scenario.adapters()).run(scenario.draft, texts, scenario::now, batched);
         List<Boolean> ends = new ArrayList<>();
         model.setOperationHandlers((finished, ready) -> ends.add(ready), page -> {});
         model.begin(scenario.prepared);
@@ -384,11 +386,11 @@ class RunViewModelIT {
         Random random = new Random(7);
         LogModel log = new LogModel();
         log.setFilter(new LogFilter("a", "", LogLevel.OUTPUT, "", ""), false);
-        List<dev.hearth.ui.Workbench.LogLine> allLines = new ArrayList<>();
+        List<LogLine> allLines = new ArrayList<>();
         while (allLines.size() < 250_000) {
-            List<dev.hearth.ui.Workbench.LogLine> batch = new ArrayList<>();
+            List<LogLine> batch = new ArrayList<>();
             for (int i = random.nextInt(9_000); i >= 0; i--) {
-                batch.add(new dev.hearth.ui.Workbench.LogLine(
+                batch.add(new LogLine(
                         ScriptedRun.START,
                         random.nextBoolean() ? "a/x" : "b/x",
                         "",

@@ -2,6 +2,14 @@
 package dev.hearth.ui.page.run;
 
 import dev.hearth.adapter.storage.InMemorySecretStore;
+import dev.hearth.application.Adapters;
+import dev.hearth.application.BuildCluster;
+import dev.hearth.application.UseCases;
+import dev.hearth.application.run.ActiveRun;
+import dev.hearth.application.run.LogLine;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
+import dev.hearth.bootstrap.ForwardingAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.DownloadSources;
@@ -19,6 +27,7 @@ import dev.hearth.domain.network.Lan;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
 import dev.hearth.domain.problem.Severity;
 import dev.hearth.domain.release.Releases;
@@ -30,15 +39,16 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.FailureDiagnostics;
-import dev.hearth.ui.Workbench;
-import dev.hearth.ui.Workbench.LogLine;
-import dev.hearth.ui.Workbench.PreparedPlan;
+import dev.hearth.port.RemoteHosts;
+import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.graph.SamplePlans;
 import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.testing.FakeRemoteHosts;
+import dev.hearth.ui.testing.IdleHomelab;
+import dev.hearth.ui.testing.ScriptedRunPlan;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,7 +62,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A run that a test scripts event by event on a manual clock, with a workbench that starts nothing else. */
+/** A run that a test scripts event by event on a manual clock, with adapters that starts nothing else. */
 public final class ScriptedRun {
     public static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
 
@@ -128,60 +138,76 @@ public final class ScriptedRun {
                 PreflightDecisions.NONE);
     }
 
-    /** Returns a workbench whose runs advance only through this script. Any unexpected call fails the test. */
-    Workbench workbench() {
-        return (Workbench) Proxy.newProxyInstance(
-                Workbench.class.getClassLoader(), new Class<?>[] {Workbench.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("takeOver")) {
-                        takeoverThreads.add(Thread.currentThread());
-                        if (takeoverFailure.isPresent()) {
-                            throw takeoverFailure.get().asException();
-                        }
-                        return null;
-                    }
-                    if (method.getName().equals("diagnosis")) {
-                        return diagnosis;
-                    }
-                    if (method.getName().equals("prepare")) {
-                        return new PreparedPlan((ClusterSpec) arguments[0], prepared.releases(), prepared.plan());
-                    }
-                    if (method.getName().equals("secrets")) {
-                        return secrets;
-                    }
-                    if (method.getName().equals("hosts")) {
-                        return hosts;
-                    }
-                    if (!method.getName().equals("start")) {
-                        throw new UnsupportedOperationException(method.toString());
-                    }
-                    if (startFailure.isPresent()) {
-                        throw startFailure.get().asException();
-                    }
-                    startedModes.add((RunEvent.Mode) arguments[1]);
-                    @SuppressWarnings("unchecked")
-                    Consumer<JournalEntry> entries = (Consumer<JournalEntry>) arguments[2];
-                    @SuppressWarnings("unchecked")
-                    Consumer<LogLine> lines = (Consumer<LogLine>) arguments[3];
-                    listener = entries;
-                    log = lines;
-                    seq = 0;
-                    return new Workbench.ActiveRun() {
-                        @Override
-                        public void cancel(RunEvent.CancelMode cancel) {
-                            cancels.add(cancel);
-                        }
+    /** Returns adapters whose runs advance only through this script. */
+    Adapters adapters() {
+        return new ForwardingAdapters(IdleHomelab.ADAPTERS) {
+            @Override
+            public SecretStore secrets() {
+                return secrets;
+            }
 
-                        @Override
-                        public RunEvent.Outcome await() {
-                            return RunEvent.Outcome.READY;
-                        }
-                    };
-                });
+            @Override
+            public RemoteHosts hosts() {
+                return hosts;
+            }
+
+            @Override
+            public FailureDiagnostics diagnosis() {
+                return (spec, failures) -> diagnosis.inspect(spec, failures);
+            }
+
+            @Override
+            public UseCases useCases() {
+                Adapters adapters = this;
+                return new UseCases(adapters) {
+                    @Override
+                    public BuildCluster buildCluster() {
+                        return new BuildCluster(ports) {
+                            @Override
+                            public PreparedPlan plan(ClusterSpec spec) {
+                                return new PreparedPlan(spec, prepared.releases(), prepared.plan());
+                            }
+                        };
+                    }
+
+                    @Override
+                    public RunPlan runPlan() {
+                        return new ScriptedRunPlan(adapters) {
+                            @Override
+                            public ActiveRun start(
+                                    PreparedPlan plan,
+                                    RunEvent.Mode mode,
+                                    Consumer<JournalEntry> onEntry,
+                                    Consumer<LogLine> onLine)
+                                    throws ProblemException {
+                                if (startFailure.isPresent()) {
+                                    throw startFailure.get().asException();
+                                }
+                                startedModes.add(mode);
+                                listener = onEntry;
+                                log = onLine;
+                                seq = 0;
+                                return finishedRun(cancels::add);
+                            }
+
+                            @Override
+                            public void takeOver(ClusterSpec spec) throws ProblemException {
+                                takeoverThreads.add(Thread.currentThread());
+                                if (takeoverFailure.isPresent()) {
+                                    throw takeoverFailure.get().asException();
+                                }
+                            }
+                        };
+                    }
+                };
+            }
+        };
     }
 
     ChangedHostKeyAction newHostKeys() {
-        return new ChangedHostKeyAction(new PageContext(
-                workbench(), draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> now));
+        return new ViewModelFactory(adapters())
+                .changedHostKey(new PageContext(
+                        draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> now));
     }
 
     Plan plan() {

@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.ui.page.summary.AdminPasswordViewModel.Phase;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AdminPasswordViewModelTest {
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final AdminPasswordViewModel password = new AdminPasswordViewModel(workbench, Runnable::run, Runnable::run);
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final AdminPasswordViewModel password =
+            new AdminPasswordViewModel(adapters.useCases().accessCluster(), Runnable::run, Runnable::run);
 
     private Phase phase() {
         return password.stateProperty().getValue().phase();
@@ -24,7 +25,7 @@ class AdminPasswordViewModelTest {
     }
 
     private void open() {
-        workbench.adminPassword = Optional.of(Secret.of("canary-admin"));
+        adapters.adminPassword = Optional.of(Secret.of("canary-admin"));
         password.checkStored("home");
     }
 
@@ -52,11 +53,11 @@ class AdminPasswordViewModelTest {
         assertEquals(Phase.CONFIRMING_DELETE, phase());
         password.cancelDelete();
         password.delete("home");
-        assertEquals(Optional.of(Secret.of("canary-admin")), workbench.adminPassword);
+        assertEquals(Optional.of(Secret.of("canary-admin")), adapters.adminPassword);
         password.requestDelete();
         password.delete("home");
         assertEquals(Phase.DELETED, phase());
-        assertEquals(Optional.empty(), workbench.adminPassword);
+        assertEquals(Optional.empty(), adapters.adminPassword);
         assertEquals(Optional.empty(), revealedPassword());
         password.hide();
         password.checkStored("home");
@@ -69,8 +70,9 @@ class AdminPasswordViewModelTest {
     @Test
     void discardsPasswordLoadedAfterPageIsHidden() {
         List<Runnable> pending = new ArrayList<>();
-        AdminPasswordViewModel slow = new AdminPasswordViewModel(workbench, pending::add, Runnable::run);
-        workbench.adminPassword = Optional.of(Secret.of("canary-admin"));
+        AdminPasswordViewModel slow =
+                new AdminPasswordViewModel(adapters.useCases().accessCluster(), pending::add, Runnable::run);
+        adapters.adminPassword = Optional.of(Secret.of("canary-admin"));
         slow.checkStored("home");
         pending.removeFirst().run();
         slow.reveal("home");

@@ -16,6 +16,7 @@ import dev.hearth.ui.testing.FakeDesktopIntegration;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(HeadlessToolkit.class)
 class SummaryPageIT {
-    private final FakeSummaryWorkbench fake = new FakeSummaryWorkbench();
+    private final FakeSummaryAdapters fake = new FakeSummaryAdapters();
 
     @Test
     void showsAgeOfOldVerification() {
@@ -44,12 +45,12 @@ class SummaryPageIT {
             return Screenshots.show(
                     Theme.LIGHT,
                     (Parent) new SummaryPage(
-                                    new SummaryViewModel(
-                                            fake.workbench(),
-                                            scenario.draft,
-                                            Texts.forLocale(Locale.ENGLISH),
-                                            Runnable::run,
-                                            Runnable::run),
+                                    new ViewModelFactory(fake.adapters())
+                                            .summary(
+                                                    scenario.draft,
+                                                    Texts.forLocale(Locale.ENGLISH),
+                                                    Runnable::run,
+                                                    Runnable::run),
                                     new FakeDesktopIntegration())
                             .view(),
                     1035,
@@ -68,7 +69,7 @@ class SummaryPageIT {
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         scenario.draft.lastRunProperty().set(Optional.of(scenario.state()));
         SummaryViewModel model =
-                new SummaryViewModel(fake.workbench(), scenario.draft, texts, Runnable::run, Runnable::run);
+                new ViewModelFactory(fake.adapters()).summary(scenario.draft, texts, Runnable::run, Runnable::run);
         fake.journal = scenario.entries();
         model.onEnter();
         assertEquals(texts.get("done.dies.drill"), model.failoverTextProperty().getValue());
@@ -101,8 +102,8 @@ class SummaryPageIT {
             ScriptedRun scenario = new ScriptedRun(3).runToSuccess();
             scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
             scenario.draft.lastRunProperty().set(Optional.of(scenario.state()));
-            SummaryViewModel model = new SummaryViewModel(
-                    fake.workbench(), scenario.draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run);
+            SummaryViewModel model = new ViewModelFactory(fake.adapters())
+                    .summary(scenario.draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run);
             Stage shown = Screenshots.show(
                     Theme.LIGHT, (Parent) new SummaryPage(model, new FakeDesktopIntegration()).view(), 1035, 690);
             model.onEnter();
@@ -122,8 +123,8 @@ class SummaryPageIT {
             ScriptedRun scenario = new ScriptedRun(3).runToSuccess();
             scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
             scenario.draft.lastRunProperty().set(Optional.of(scenario.state()));
-            SummaryViewModel model = new SummaryViewModel(
-                    fake.workbench(), scenario.draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run);
+            SummaryViewModel model = new ViewModelFactory(fake.adapters())
+                    .summary(scenario.draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run);
             Stage shown = Screenshots.show(
                     Theme.LIGHT, (Parent) new SummaryPage(model, new FakeDesktopIntegration()).view(), 1035, 690);
             model.onEnter();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.kubernetes.KubernetesNode;
@@ -15,11 +16,11 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.NodeWatch;
-import dev.hearth.ui.OperationType;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.members.ClusterMember;
 import dev.hearth.ui.page.run.ScriptedRun;
 import dev.hearth.ui.page.summary.SummaryViewModel.MergeState;
+import dev.hearth.ui.window.ViewModelFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,12 +34,12 @@ import org.junit.jupiter.api.Test;
 
 class SummaryViewModelTest {
     private final Texts texts = Texts.forLocale(Locale.ENGLISH);
-    private final FakeSummaryWorkbench fake = new FakeSummaryWorkbench();
+    private final FakeSummaryAdapters fake = new FakeSummaryAdapters();
 
     private SummaryViewModel open(ScriptedRun scenario) {
         scenario.draft.preparedProperty().set(Optional.of(scenario.prepared));
         scenario.draft.lastRunProperty().set(Optional.of(scenario.state()));
-        return new SummaryViewModel(fake.workbench(), scenario.draft, texts, Runnable::run, Runnable::run);
+        return new ViewModelFactory(fake.adapters()).summary(scenario.draft, texts, Runnable::run, Runnable::run);
     }
 
     @Test
@@ -69,7 +70,7 @@ class SummaryViewModelTest {
         fake.prepared = Optional.of(scenario.prepared);
         DraftModel draft =
                 new DraftModel(any -> new ValidationResult(scenario.prepared.spec(), List.of()), ClusterDraft.empty());
-        return new SummaryViewModel(fake.workbench(), draft, texts, Runnable::run, Runnable::run);
+        return new ViewModelFactory(fake.adapters()).summary(draft, texts, Runnable::run, Runnable::run);
     }
 
     @Test
@@ -121,7 +122,8 @@ class SummaryViewModelTest {
                 ClusterDraft.empty());
         draft.preparedProperty().set(Optional.of(three.prepared));
         draft.lastRunProperty().set(Optional.of(three.state()));
-        SummaryViewModel model = new SummaryViewModel(fake.workbench(), draft, texts, Runnable::run, Runnable::run);
+        SummaryViewModel model =
+                new ViewModelFactory(fake.adapters()).summary(draft, texts, Runnable::run, Runnable::run);
         model.onRunEnded(three.prepared.withOperation(OperationType.REMOVAL), false);
         assertEquals(3, model.summaryProperty().get().orElseThrow().quorum().servers());
         draft.set(ClusterDraft.empty().withName("changed"));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -24,9 +24,9 @@ class WelcomePageIT {
     @Test
     void alignsClusterListInColumns() {
         String longest = "the-cluster-behind-the-shelf-in-the-old-workshop";
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.listed.addAll(List.of(saved("home", 3), saved("attic", 1), saved(longest, 11)));
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench));
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.listed.addAll(List.of(saved("home", 3), saved("attic", 1), saved(longest, 11)));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), 1024, 700));
         Screenshots.settle(stage);
         List<Double> leftEdges = Fx.get(() -> stage.getScene().getRoot().lookupAll("#recent .h-state").stream()

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import dev.hearth.adapter.storage.FolderClusterStore;
 import dev.hearth.adapter.storage.YamlPlanFiles;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.i18n.ProblemText;
@@ -14,9 +15,10 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.welcome.WelcomeViewModel.BuildStage;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +40,7 @@ class WelcomeViewModelTest {
     @TempDir
     Path home;
 
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final List<ClusterDraft> opened = new ArrayList<>();
     private final List<Optional<String>> storedNames = new ArrayList<>();
     private final List<BuildStage> stages = new ArrayList<>();
@@ -46,11 +48,12 @@ class WelcomeViewModelTest {
     private final WelcomeViewModel welcome = createViewModel();
 
     private WelcomeViewModel createViewModel() {
-        DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-        WelcomeViewModel model = new WelcomeViewModel(
-                new PageContext(workbench, draft, TEXTS, Runnable::run, Runnable::run, () -> UiSamples.NOW),
-                desktop,
-                () -> {});
+        DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+        WelcomeViewModel model = new ViewModelFactory(adapters)
+                .welcome(
+                        new PageContext(draft, TEXTS, Runnable::run, Runnable::run, () -> UiSamples.NOW),
+                        desktop,
+                        () -> {});
         model.onOpen(opening -> {
             opened.add(opening.draft());
             storedNames.add(opening.stored().map(ClusterDraft::name));
@@ -67,7 +70,7 @@ class WelcomeViewModelTest {
         store.save(ClusterDraft.empty().withName("newer"));
         Files.writeString(store.folder("damaged").resolve("draft.yaml"), "name: [damaged");
         Files.writeString(store.folder("newer").resolve("draft.yaml"), "schema: 2\nname: newer\n");
-        workbench.clusters = store;
+        adapters.clusters = store;
         welcome.onEnter();
         assertEquals(
                 List.of("fine"),
@@ -86,7 +89,7 @@ class WelcomeViewModelTest {
     void passesStoredPlanOfOpenedCluster() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
-        workbench.clusters = store;
+        adapters.clusters = store;
         welcome.open(store.list().getFirst());
         welcome.create();
         assertEquals(List.of(Optional.of("home"), Optional.empty()), storedNames);
@@ -96,7 +99,7 @@ class WelcomeViewModelTest {
     void opensExistingClusterAsBuilt() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
-        workbench.clusters = store;
+        adapters.clusters = store;
         welcome.open(store.list().getFirst());
         store.markBuilt("home", UiSamples.NOW);
         welcome.open(store.list().getFirst());
@@ -110,8 +113,8 @@ class WelcomeViewModelTest {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
         store.save(UiSamples.draft().withName("attic"));
-        workbench.clusters = store;
-        workbench.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
+        adapters.clusters = store;
+        adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
         welcome.onEnter();
         assertEquals(
                 Map.of("home", UiSamples.NOW),
@@ -133,7 +136,7 @@ class WelcomeViewModelTest {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
         store.markBuilt("home", UiSamples.NOW);
-        workbench.clusters = store;
+        adapters.clusters = store;
         open("name: home\nnodes:\n  - {name: node1, host: 192.168.1.11}\n");
         open("name: home\nnodes:\n  - {name: node1, host: 10.0.0.1}\n");
         assertEquals(List.of(Optional.of("home"), Optional.empty()), storedNames);
@@ -144,7 +147,7 @@ class WelcomeViewModelTest {
     void reportsCorruptClusterAndRemovesItFromList() throws Exception {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
-        workbench.clusters = store;
+        adapters.clusters = store;
         welcome.onEnter();
         Files.writeString(store.folder("home").resolve("draft.yaml"), "- no");
         welcome.open(welcome.recentProperty().get().getFirst());
@@ -173,7 +176,7 @@ class WelcomeViewModelTest {
 
     @Test
     void reportsUnparsablePlanFileAsSingleProblem() throws Exception {
-        workbench.files = new YamlPlanFiles();
+        adapters.files = new YamlPlanFiles();
         open("name: home\nnodes:\n\t- name: a\n");
         assertEquals(List.of(ProblemCode.PLAN_FILE_UNREADABLE), codes());
         assertEquals("3", welcome.problems().getValue().getFirst().args().get("line"));
@@ -191,7 +194,7 @@ class WelcomeViewModelTest {
     }
 
     private void open(String plan) throws Exception {
-        workbench.files = new YamlPlanFiles();
+        adapters.files = new YamlPlanFiles();
         desktop.chosenPath = Optional.of(Files.writeString(home.resolve("plan.yaml"), plan, StandardCharsets.UTF_8));
         welcome.openFile();
     }

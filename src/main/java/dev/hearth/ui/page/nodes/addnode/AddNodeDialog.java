@@ -2,12 +2,12 @@
 package dev.hearth.ui.page.nodes.addnode;
 
 import atlantafx.base.theme.Styles;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.control.Buttons;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
@@ -241,8 +241,8 @@ public final class AddNodeDialog {
     }
 
     private void showDryRunResult(PreparedPlan prepared) {
-        List<PlannedChange> firewallChanges = model.firewallChanges();
-        boolean onlyFirewallChanges = model.existingNodeChangeCount() == 0 && !firewallChanges.isEmpty();
+        List<PlannedChange> firewallChanges = model.review().firewallChanges();
+        boolean onlyFirewallChanges = model.review().existingNodeChangeCount() == 0 && !firewallChanges.isEmpty();
         String summary = onlyFirewallChanges
                 ? texts.get(
                         "cli.add.openings",
@@ -258,19 +258,21 @@ public final class AddNodeDialog {
                         "cli.add.others",
                         Map.of(
                                 "changes",
-                                String.valueOf(model.existingNodeChangeCount()),
+                                String.valueOf(model.review().existingNodeChangeCount()),
                                 "nodes",
-                                model.existingNodeNames()));
+                                model.review().existingNodeNames()));
         rows.getChildren()
                 .add(statusLabel(
-                        onlyFirewallChanges ? Icon.INFO : model.existingNodeChangeCount() == 0 ? Icon.OK : Icon.ERROR,
+                        onlyFirewallChanges
+                                ? Icon.INFO
+                                : model.review().existingNodeChangeCount() == 0 ? Icon.OK : Icon.ERROR,
                         onlyFirewallChanges
                                 ? "h-running"
-                                : model.existingNodeChangeCount() == 0 ? "h-done" : "h-failed",
+                                : model.review().existingNodeChangeCount() == 0 ? "h-done" : "h-failed",
                         summary));
-        if (!model.restartedWorkloads().isEmpty()) {
-            Label restartNote =
-                    Labels.wrapping(texts.get("cli.add.everywhere", Map.of("objects", model.restartedWorkloads())));
+        if (!model.review().restartedWorkloads().isEmpty()) {
+            Label restartNote = Labels.wrapping(texts.get(
+                    "cli.add.everywhere", Map.of("objects", model.review().restartedWorkloads())));
             restartNote.setId("growth-everywhere");
             restartNote.setGraphic(Icon.INFO.create("h-running"));
             rows.getChildren().add(restartNote);

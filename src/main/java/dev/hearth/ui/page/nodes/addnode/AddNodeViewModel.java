@@ -1,25 +1,25 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.nodes.addnode;
 
+import dev.hearth.application.AddNode;
+import dev.hearth.application.AddNodeReview;
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.DeferredSteps;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.port.LocalNetwork;
-import dev.hearth.port.Preflight;
-import dev.hearth.port.Preflight.Finding;
-import dev.hearth.port.Preflight.Report;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
-import dev.hearth.ui.dryrun.DeferredSteps;
 import dev.hearth.ui.dryrun.DryRunResult;
 import dev.hearth.ui.dryrun.DryRunTask;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -56,6 +55,8 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     }
 
     private final PageContext context;
+    private final AddNode addNode;
+    private final ClusterStore clusterStore;
     private final NodesViewModel clusterNodes;
     private final DraftModel draft;
     private final NodesViewModel nodes;
@@ -83,15 +84,27 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
      * @param fieldsByPath looks up the fields of all pages by path, for secrets that have not been entered yet
      */
     public AddNodeViewModel(
-            PageContext context, NodesViewModel clusterNodes, Function<String, FieldModel> fieldsByPath) {
+            PageContext context,
+            NodesViewModel clusterNodes,
+            Function<String, FieldModel> fieldsByPath,
+            AddNode addNode,
+            RunPlan runPlan,
+            CheckRecoveryKit checkRecoveryKit,
+            ClusterStore clusterStore) {
+        this.addNode = addNode;
+        this.clusterStore = clusterStore;
         this.context = context;
         this.clusterNodes = clusterNodes;
-        this.draft = new DraftModel(context.workbench()::check, context.draft().get());
-        PageContext dialogContext = new PageContext(
-                context.workbench(), draft, context.texts(), context.ui(), context.background(), context.clock());
-        this.nodes = new NodesViewModel(dialogContext, this::inspect);
-        this.dryRunTask = new DryRunTask(context.workbench(), context.background(), context.ui());
-        this.kitPassphrase = new RecoveryPassphrasePrompt(context, draft);
+        this.draft =
+                new DraftModel(ClusterDraftValidator::validate, context.draft().get());
+
+        this.nodes = new NodesViewModel(
+                context.withDraft(draft),
+                spec -> addNode.inspect(spec, spec.nodes().getLast()),
+                clusterNodes.ports());
+        this.dryRunTask = new DryRunTask(runPlan, context.background(), context.ui());
+        this.kitPassphrase = new RecoveryPassphrasePrompt(
+                context, draft, clusterNodes.ports().secrets(), checkRecoveryKit);
         this.missingSecrets = new MissingSecretFields(draft, kitPassphrase, fieldsByPath, this::storeSecrets);
         nodes.preflight().stateProperty().addListener((observable, oldValue, newValue) -> {
             switch (newValue.phase()) {
@@ -128,26 +141,14 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
         startHandler = handler;
     }
 
-    /** Runs the preflight checks on the new machine and the join checks on the cluster. */
-    private Report inspect(ClusterSpec extendedSpec) throws InterruptedException {
-        NodeSpec newNode = extendedSpec.nodes().get(index);
-        Report report = context.workbench().preflight().inspect(extendedSpec);
-        List<Finding> findings = new ArrayList<>(report.findingsAbout(newNode.name()));
-        try {
-            findings.addAll(context.workbench().operations().checkJoin(extendedSpec, newNode));
-        } catch (ProblemException e) {
-            findings.add(new Finding("add.health", "", Preflight.Status.BLOCKING, "", e.problem()));
-        }
-        return report.withFindings(findings);
-    }
-
     /** Probes the SSH port at the entered address, where the new machine should respond. */
     private void probeSshPort() {
         Optional<Ipv4> address = Ipv4.parse(host());
         sshReachability.set(Optional.empty());
         address.ifPresent(target -> context.background().execute(() -> {
             try {
-                LocalNetwork.TcpProbeResult.State reachState = context.workbench()
+                LocalNetwork.TcpProbeResult.State reachState = clusterNodes
+                        .ports()
                         .network()
                         .probeTcp(target, 22, PORT_PROBE_TIMEOUT)
                         .state();
@@ -232,9 +233,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
         dryRun.set(DryRunResult.empty());
         reviewedPlan.set(Optional.empty());
         problems.set(List.of());
-        draft.spec()
-                .ifPresent(spec ->
-                        dryRunTask.start(() -> context.workbench().operations().addNode(spec), this));
+        draft.spec().ifPresent(spec -> dryRunTask.start(() -> addNode.plan(spec), this));
     }
 
     @Override
@@ -257,11 +256,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
             List<Problem> blockers = new ArrayList<>(failures.stream()
                     .filter(problem -> !MissingSecretFields.isSecretProblem(problem))
                     .toList());
-            if (existingNodeChangeCount() > 0) {
-                blockers.add(Problem.blocking(
-                        ProblemCode.OTHERS_WOULD_CHANGE,
-                        Map.of("found", String.valueOf(existingNodeChangeCount()), "nodes", existingNodeNames())));
-            }
+            review().findBlocker().ifPresent(blockers::add);
             problems.set(List.copyOf(blockers));
             reviewedPlan.set(plan.map(fullPlan -> fullPlan.without(postponed.steps())));
         }
@@ -272,43 +267,17 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
         problems.set(List.of(problem));
     }
 
-    /** Returns the number of changes on existing nodes, excluding firewall rules. */
-    int existingNodeChangeCount() {
-        return (int) changesOnExistingNodes()
-                .filter(change -> change.verb() != PlannedChange.Verb.OPEN)
-                .count();
-    }
-
-    /**
-     * Returns the firewall rules to add on existing nodes. A firewall remediation chosen for them also covers the new
-     * node.
-     */
-    List<PlannedChange> firewallChanges() {
-        return changesOnExistingNodes()
-                .filter(change -> change.verb() == PlannedChange.Verb.OPEN)
-                .toList();
-    }
-
-    /** Returns the names of the cluster objects whose pods restart on all nodes. */
-    String restartedWorkloads() {
-        return dryRun.get().changesAt("cluster").stream()
-                .filter(PlannedChange::affectsAllNodes)
-                .map(PlannedChange::subject)
-                .collect(Collectors.joining(", "));
-    }
-
-    private Stream<PlannedChange> changesOnExistingNodes() {
-        return context.draft().spec().stream()
-                .flatMap(spec -> spec.nodes().stream())
-                .flatMap(node -> dryRun.get().changesAt(node.name()).stream());
-    }
-
-    /** Returns the names of the existing nodes. */
-    String existingNodeNames() {
-        return context.draft().spec().stream()
+    /** Returns what the changes that the dry run has found so far mean for the existing nodes. */
+    AddNodeReview review() {
+        List<String> existingNodes = context.draft().spec().stream()
                 .flatMap(spec -> spec.nodes().stream())
                 .map(NodeSpec::name)
-                .collect(Collectors.joining(", "));
+                .toList();
+        return new AddNodeReview(
+                existingNodes,
+                Stream.concat(existingNodes.stream(), Stream.of("cluster"))
+                        .flatMap(target -> dryRun.get().changesAt(target).stream())
+                        .toList());
     }
 
     private void verifyKitAndStart() {
@@ -343,10 +312,10 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
      * be reported missing forever. This method blocks.
      */
     public void revertIfNotJoined() {
-        ClusterStore store = context.workbench().clusters();
+
         try {
-            if (!keepNode && store.load(previousDraft.name()).equals(draft.get())) {
-                store.save(previousDraft);
+            if (!keepNode && clusterStore.load(previousDraft.name()).equals(draft.get())) {
+                clusterStore.save(previousDraft);
                 var _ = context.draft().syncWithStore();
             }
         } catch (ProblemException e) {

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.nodes.addnode;
 
+import dev.hearth.application.CheckRecoveryKit;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
-import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.draft.SecretField;
@@ -24,15 +25,20 @@ import java.util.Optional;
 final class RecoveryPassphrasePrompt {
     static final String PATH = "growth.passphrase";
     private final PageContext context;
+    private final SecretStore secretStore;
+    private final CheckRecoveryKit checkRecoveryKit;
     private final DraftModel draft;
     private final SecretField input;
     private Optional<BackgroundTask> verification = Optional.empty();
     private boolean required;
 
-    RecoveryPassphrasePrompt(PageContext context, DraftModel draft) {
+    RecoveryPassphrasePrompt(
+            PageContext context, DraftModel draft, SecretStore secretStore, CheckRecoveryKit checkRecoveryKit) {
+        this.secretStore = secretStore;
+        this.checkRecoveryKit = checkRecoveryKit;
         this.context = context;
         this.draft = draft;
-        this.input = new SecretField(draft, context.workbench().secrets(), SecretRef.recoveryPassphrase(), PATH);
+        this.input = new SecretField(draft, secretStore, SecretRef.recoveryPassphrase(), PATH);
     }
 
     FieldModel field() {
@@ -52,9 +58,9 @@ final class RecoveryPassphrasePrompt {
     /** Verifies the passphrase in the background and continues if it decrypts the kit. */
     void verify(Runnable onVerified) {
         stop();
-        Optional<Path> kit = kitPath().filter(ignored -> required);
-        Optional<Secret> passphrase = findPassphrase();
-        if (kit.isEmpty() || passphrase.isEmpty()) {
+        Optional<ClusterSpec> spec = draft.spec().filter(ignored -> required);
+
+        if (spec.isEmpty() || findPassphrase().isEmpty()) {
             onVerified.run();
             return;
         }
@@ -62,10 +68,8 @@ final class RecoveryPassphrasePrompt {
         verification = Optional.of(work);
         work.run(() -> {
             try {
-                var _ = context.workbench().recoveryKits().readFiles(kit.get(), passphrase.get());
-                work.publish(onVerified);
-            } catch (ProblemException e) {
-                work.publish(() -> showProblem(e.problem()));
+                Optional<Problem> problem = checkRecoveryKit.tryOpen(spec.get());
+                work.publish(() -> problem.ifPresentOrElse(this::showProblem, onVerified));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
@@ -96,6 +100,6 @@ final class RecoveryPassphrasePrompt {
     }
 
     private Optional<Secret> findPassphrase() {
-        return context.workbench().secrets().find(SecretRef.recoveryPassphrase());
+        return secretStore.find(SecretRef.recoveryPassphrase());
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.nodes.clusterimport;
 
+import dev.hearth.application.ImportCluster;
 import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
@@ -11,10 +12,13 @@ import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.Preflight;
 import dev.hearth.ui.clusterimport.ClusterImport;
 import dev.hearth.ui.clusterimport.ImportViewModel;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.draft.FieldModel;
+import dev.hearth.ui.page.nodes.editor.NodeEditorPorts;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.page.nodes.ssh.SingleNodeDraft;
 import dev.hearth.ui.wizard.AsyncValue;
@@ -31,6 +35,8 @@ import javafx.beans.value.ObservableValue;
  */
 public final class ExistingClusterImportViewModel implements ImportViewModel {
     private final PageContext context;
+    private final ImportCluster importCluster;
+    private final ClusterStore clusterStore;
     private final DraftModel draft;
     private final NodesViewModel nodes;
     private final FieldModel name;
@@ -50,13 +56,19 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
         }
     }
 
-    public ExistingClusterImportViewModel(PageContext context) {
+    public ExistingClusterImportViewModel(
+            PageContext context,
+            NodeEditorPorts editorPorts,
+            Preflight checks,
+            ImportCluster importCluster,
+            ClusterStore clusterStore) {
+        this.importCluster = importCluster;
+        this.clusterStore = clusterStore;
         this.context = context;
         this.draft = new DraftModel(
-                candidate -> context.workbench().check(isolateServer(candidate)),
+                candidate -> ClusterDraftValidator.validate(isolateServer(candidate)),
                 ClusterDraft.empty().withNodes(List.of(new Node("server", "", "", "", "", Ssh.empty()))));
-        this.nodes = new NodesViewModel(new PageContext(
-                context.workbench(), draft, context.texts(), context.ui(), context.background(), context.clock()));
+        this.nodes = new NodesViewModel(context.withDraft(draft), checks, editorPorts);
         this.name = FieldModel.at(draft, "name", ClusterDraft::name, ClusterDraft::withName);
         this.inspection = new AsyncValue<>(context.background(), context.ui());
         this.servers = new AsyncValue<>(context.background(), context.ui());
@@ -65,7 +77,7 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
                         .ifPresent(result -> nodes.field("nodes.host")
                                 .textProperty()
                                 .set(result.getFirst().host())));
-        this.clusterImport = new ClusterImport(context, nodes.hostKeyCheck());
+        this.clusterImport = new ClusterImport(context, nodes.hostKeyCheck(), clusterStore);
         nodes.onEnter();
     }
 
@@ -82,7 +94,7 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
     void loadKubeconfig(Path file) {
         if (!busyProperty().getValue()) {
             inspection.reset();
-            servers.load(() -> context.workbench().operations().servers(file));
+            servers.load(() -> importCluster.findServers(file));
         }
     }
 
@@ -115,9 +127,9 @@ public final class ExistingClusterImportViewModel implements ImportViewModel {
     }
 
     private Inspection inspect(ClusterDraft initialDraft) throws ProblemException, InterruptedException {
-        context.workbench().clusters().requireNameAvailable(initialDraft.name());
-        AdoptionResult adoption = context.workbench().operations().adopt(initialDraft);
-        ValidationResult checked = context.workbench().check(adoption.draft());
+        clusterStore.requireNameAvailable(initialDraft.name());
+        AdoptionResult adoption = importCluster.discover(initialDraft);
+        ValidationResult checked = ClusterDraftValidator.validate(adoption.draft());
         return new Inspection(
                 adoption,
                 Optional.ofNullable(checked.spec()),

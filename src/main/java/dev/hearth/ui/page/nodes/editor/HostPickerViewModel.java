@@ -15,7 +15,10 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.domain.ssh.SshHostList;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.LocalSshSettings;
 import dev.hearth.port.LocalSshSettings.ConfiguredHosts;
+import dev.hearth.port.MacVendorLookup;
+import dev.hearth.port.NetworkScanner;
 import dev.hearth.ui.page.nodes.ssh.NodeDraftEdits;
 import dev.hearth.ui.page.nodes.ssh.SshKeyFileCheck;
 import dev.hearth.ui.wizard.AsyncValue;
@@ -43,6 +46,9 @@ import javafx.beans.value.ObservableValue;
  */
 public final class HostPickerViewModel {
     private final PageContext context;
+    private final LocalSshSettings sshSettings;
+    private final LocalNetwork localNetwork;
+    private final NetworkScanner networkScanner;
     private final NodesViewModel nodes;
     private final StringProperty pasted = new SimpleStringProperty("");
     private final SimpleBooleanProperty open = new SimpleBooleanProperty(false);
@@ -66,7 +72,16 @@ public final class HostPickerViewModel {
      */
     public record Candidate(Source source, SshHost host, boolean alreadyNode) {}
 
-    HostPickerViewModel(PageContext context, NodesViewModel nodes) {
+    HostPickerViewModel(
+            PageContext context,
+            NodesViewModel nodes,
+            LocalSshSettings sshSettings,
+            LocalNetwork localNetwork,
+            NetworkScanner networkScanner,
+            MacVendorLookup macVendors) {
+        this.sshSettings = sshSettings;
+        this.localNetwork = localNetwork;
+        this.networkScanner = networkScanner;
         this.context = context;
         this.nodes = nodes;
         this.sshConfig = new AsyncValue<>(context.background(), context.ui());
@@ -91,7 +106,7 @@ public final class HostPickerViewModel {
         selected.set(Set.of());
         pasted.set(text);
         open.set(true);
-        sshConfig.load(() -> context.workbench().ssh().readConfig());
+        sshConfig.load(() -> sshSettings.readConfig());
     }
 
     public void close() {
@@ -125,7 +140,7 @@ public final class HostPickerViewModel {
         } else {
             ClusterDraftValidator.parseClaims(context.draft().get())
                     .ifPresent(claims -> scan.load(() -> {
-                        List<Ipv4> localAddresses = context.workbench().network().interfaces().stream()
+                        List<Ipv4> localAddresses = localNetwork.interfaces().stream()
                                 .map(LocalNetwork.LocalInterface::address)
                                 .toList();
                         AddressClaims withWorkstation = localAddresses.stream()
@@ -139,7 +154,7 @@ public final class HostPickerViewModel {
                                 .toList();
                         return new ScanResult(
                                 scanTargets,
-                                context.workbench().networkScanner().scan(scanTargets, List.of(), done -> {}),
+                                networkScanner.scan(scanTargets, List.of(), done -> {}),
                                 !NetworkScanTargets.coversWholeSubnet(claims.subnet()));
                     }));
         }
@@ -294,11 +309,7 @@ public final class HostPickerViewModel {
     private String resolveAddress(SshHost host) throws InterruptedException {
         return Ipv4.parse(host.host()).isPresent() || !host.jump().isEmpty()
                 ? ""
-                : context.workbench()
-                        .network()
-                        .resolve(host.host())
-                        .map(Ipv4::toString)
-                        .orElse("");
+                : localNetwork.resolve(host.host()).map(Ipv4::toString).orElse("");
     }
 
     private void insertNodes(List<Candidate> candidates, List<String> addresses) {

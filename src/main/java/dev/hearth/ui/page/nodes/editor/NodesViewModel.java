@@ -42,6 +42,7 @@ public final class NodesViewModel implements PageModel {
     private static final Pattern NODE_FIELD = Pattern.compile("nodes\\[([0-9]+)]\\..*");
 
     private final PageContext context;
+    private final NodeEditorPorts editorPorts;
     private final DraftModel model;
     private final ObservableValue<List<Problem>> remarks;
     private final IntegerProperty selected = new SimpleIntegerProperty(-1);
@@ -61,20 +62,17 @@ public final class NodesViewModel implements PageModel {
     private Runnable advance = () -> {};
     private Consumer<Problem> problemNavigator = problem -> {};
 
-    public NodesViewModel(PageContext context) {
-        this(context, spec -> context.workbench().preflight().inspect(spec));
-    }
-
     /**
      * Creates the view model.
      *
      * @param checks the preflight checks to run
      */
-    public NodesViewModel(PageContext context, Preflight checks) {
+    public NodesViewModel(PageContext context, Preflight checks, NodeEditorPorts editorPorts) {
+        this.editorPorts = editorPorts;
         this.context = context;
         this.model = context.draft();
         this.remarks = model.reportedProblems(NodesViewModel::isNodesField);
-        this.secrets = new NodeSecrets(context.workbench().secrets());
+        this.secrets = new NodeSecrets(editorPorts.secrets());
         this.fields = new NodeFieldModels(model, selected, secrets).all();
         this.overrides = new SshOverrideStore(secrets);
         this.history = new UndoHistory<>(
@@ -89,12 +87,13 @@ public final class NodesViewModel implements PageModel {
         history.onBeforeRestore((oldValue, newValue) -> overrides.onNodesChanged(oldValue.nodes(), newValue.nodes()));
         model.onExternalChange((oldValue, newValue) -> overrides.onNodesChanged(oldValue.nodes(), newValue.nodes()));
         model.onOpened(this::reloadEditor);
-        this.hostKeyCheck = new HostKeyCheck(context.workbench().hosts(), "host-key");
-        this.keyFiles = new SshKeyFileCheck(context);
-        this.agentKeys = new SshAgentKeys(context);
-        this.hostPicker = new HostPickerViewModel(context, this);
+        this.hostKeyCheck = new HostKeyCheck(editorPorts.hosts(), "host-key");
+        this.keyFiles = new SshKeyFileCheck(context, editorPorts.hosts());
+        this.agentKeys = new SshAgentKeys(context, editorPorts.ssh());
+        this.hostPicker = new HostPickerViewModel(
+                context, this, editorPorts.ssh(), editorPorts.network(), editorPorts.scanner(), editorPorts.vendors());
         SshProblemFields problemFields = new SshProblemFields(secrets);
-        this.connections = new SshConnectionTestViewModel(context, hostKeyCheck, problemFields);
+        this.connections = new SshConnectionTestViewModel(context, hostKeyCheck, problemFields, editorPorts.hosts());
         this.preflight = new PreflightViewModel(context, hostKeyCheck, problemFields, checks);
         fields.values().forEach(field -> field.onFocusLost(history::commit));
         field("ssh.key").onFocusLost(() -> checkKeyFile(field("ssh.key"), true));
@@ -401,5 +400,10 @@ public final class NodesViewModel implements PageModel {
                                         preflight.stateProperty().get().phase() == PreflightViewModel.Phase.RUNNING
                                                 ? "nodes.checking"
                                                 : "nodes.check-and-next"));
+    }
+
+    /** Returns the ports of this editor, for a dialog that edits nodes in a draft of its own. */
+    public NodeEditorPorts ports() {
+        return editorPorts;
     }
 }

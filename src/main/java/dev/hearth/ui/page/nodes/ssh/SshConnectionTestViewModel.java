@@ -3,12 +3,14 @@ package dev.hearth.ui.page.nodes.ssh;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.RemoteCommand;
+import dev.hearth.port.RemoteHosts;
 import dev.hearth.ui.hostkey.HostKeyCheck;
 import dev.hearth.ui.wizard.BackgroundTask;
 import dev.hearth.ui.wizard.PageContext;
@@ -27,6 +29,7 @@ public final class SshConnectionTestViewModel {
             RemoteCommand.of("may-work", "true").asRoot();
 
     private final PageContext context;
+    private final RemoteHosts remoteHosts;
     private final HostKeyCheck hostKeyCheck;
     private final SshProblemFields problemFields;
     private final ObservableMap<String, NodeConnectionStatus> states = FXCollections.observableHashMap();
@@ -40,7 +43,9 @@ public final class SshConnectionTestViewModel {
      */
     private record RunningTest(BackgroundTask work, NodeConnectionStatus previousStatus) {}
 
-    public SshConnectionTestViewModel(PageContext context, HostKeyCheck hostKeyCheck, SshProblemFields problemFields) {
+    public SshConnectionTestViewModel(
+            PageContext context, HostKeyCheck hostKeyCheck, SshProblemFields problemFields, RemoteHosts remoteHosts) {
+        this.remoteHosts = remoteHosts;
         this.context = context;
         this.hostKeyCheck = hostKeyCheck;
         this.problemFields = problemFields;
@@ -68,7 +73,8 @@ public final class SshConnectionTestViewModel {
         ClusterDraft singleNodeDraft = SingleNodeDraft.of(
                 draft.withName("test"),
                 SingleNodeDraft.withPlaceholderAddress(draft.nodes().get(index)));
-        return Optional.ofNullable(context.workbench().check(singleNodeDraft).spec())
+        return Optional.ofNullable(
+                        ClusterDraftValidator.validate(singleNodeDraft).spec())
                 .map(spec -> spec.firstServer());
     }
 
@@ -123,7 +129,7 @@ public final class SshConnectionTestViewModel {
     private void connect(NodeSpec node, BackgroundTask work) {
         NodeConnectionStatus result;
         try {
-            var _ = context.workbench().hosts().connect(node.access()).run(ROOT_CHECK);
+            var _ = remoteHosts.connect(node.access()).run(ROOT_CHECK);
             result = NodeConnectionStatus.of(NodeConnectionStatus.State.CONNECTED);
         } catch (ProblemException e) {
             result = e.problem().code() == ProblemCode.SSH_HOST_KEY_UNKNOWN

@@ -8,6 +8,7 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.port.RemoteHosts;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,11 +29,13 @@ public final class SshKeyFileCheck {
     private static final SecretRef UNUSED_PASSPHRASE = SecretRef.keyPassphrase("any");
 
     private final PageContext context;
+    private final RemoteHosts remoteHosts;
     private final ReadOnlyObjectWrapper<Set<String>> protectedPaths = new ReadOnlyObjectWrapper<>(Set.of());
     /** The key file for which a problem was reported, by field. */
     private final Map<FieldPath, String> reportedPaths = new HashMap<>();
 
-    public SshKeyFileCheck(PageContext context) {
+    public SshKeyFileCheck(PageContext context, RemoteHosts remoteHosts) {
+        this.remoteHosts = remoteHosts;
         this.context = context;
         context.draft()
                 .draftProperty()
@@ -63,15 +66,9 @@ public final class SshKeyFileCheck {
             boolean needsPassphrase = false;
             try {
                 KeyFile file = new KeyFile(path, UNUSED_PASSPHRASE);
-                needsPassphrase = context.workbench().hosts().isPassphraseProtected(file);
-                problems =
-                        context
-                                .workbench()
-                                .hosts()
-                                .checkKeyPermissions(file)
-                                .map(problem -> problem.withField(field))
-                                .stream()
-                                .toList();
+                needsPassphrase = remoteHosts.isPassphraseProtected(file);
+                problems = remoteHosts.checkKeyPermissions(file).map(problem -> problem.withField(field)).stream()
+                        .toList();
             } catch (ProblemException e) {
                 problems = List.of(e.problem().withField(field));
             }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -18,13 +19,14 @@ import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.testing.AccessibilityCheck;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.FakeDesktopIntegration;
-import dev.hearth.ui.testing.FakeWorkbench;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import dev.hearth.ui.wizard.PageId;
 import java.util.ArrayDeque;
@@ -52,17 +54,16 @@ class AddNodeDialogIT {
     /** Four servers tolerate no more failures than three, and an agent makes no difference. */
     @Test
     void showsQuorumImpactBeforeAdding() {
-        FakeWorkbench workbench = new FakeWorkbench();
+        FakeAdapters adapters = new FakeAdapters();
         Fx.run(() -> {
             PageContext context = new PageContext(
-                    workbench,
-                    new DraftModel(workbench::check, UiSamples.draft()),
+                    new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
                     TEXTS,
                     Runnable::run,
                     Runnable::run,
                     () -> UiSamples.NOW);
-            NodesViewModel clusterNodes = new NodesViewModel(context);
-            AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+            NodesViewModel clusterNodes = new ViewModelFactory(adapters).nodes(context);
+            AddNodeViewModel model = new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field);
             Scene scene = new Scene(AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}));
             Theme.LIGHT.applyTo(scene);
             scene.getRoot().applyCss();
@@ -79,23 +80,23 @@ class AddNodeDialogIT {
     /** No passwords have been entered for a reopened cluster. */
     @Test
     void promptsForMissingSecretsInDialog() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
-        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
-        workbench.saved.add(UiSamples.draft()
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
+        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        adapters.saved.add(UiSamples.draft()
                 .withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", ""))
                 .withPlatform(ClusterDraft.Platform.empty()
                         .withGit(
                                 new ClusterDraft.Git("https", "https://git.example.com/ann/home.git", "", "", "git"))));
         Problem missing =
                 Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
-        workbench.accessProblem = Optional.of(missing);
-        workbench.preflight = spec -> new Report(
+        adapters.accessProblem = Optional.of(missing);
+        adapters.preflight = spec -> new Report(
                 UiSamples.NOW,
                 spec.nodes().stream()
                         .map(node -> new Finding("ssh", node.name(), Status.BLOCKING, "", missing))
                         .toList());
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         fire(stage, "open-home");
@@ -103,18 +104,18 @@ class AddNodeDialogIT {
         fire(stage, "growth-next");
         assertEquals("ssh-sudo-password", focused(stage));
         takeScreenshot(window, stage, "cluster-add-password");
-        workbench.preflight = spec -> new Report(UiSamples.NOW, List.of());
+        adapters.preflight = spec -> new Report(UiSamples.NOW, List.of());
         type(stage, "ssh-sudo-password");
         fire(stage, "growth-next");
         fire(stage, "growth-next");
         assertEquals("growth-passphrase", focused(stage), "that of all nodes stands there already");
-        workbench.accessProblem = Optional.empty();
+        adapters.accessProblem = Optional.empty();
         type(stage, "growth-passphrase");
         assertEquals("Re_fresh", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
         fire(stage, "growth-next");
         assertEquals("_Add node", Fx.get(() -> ((Labeled) stage.getScene().lookup("#growth-next")).getText()));
         fire(stage, "growth-back");
-        workbench.accessProblem = Optional.of(Problem.blocking(
+        adapters.accessProblem = Optional.of(Problem.blocking(
                 ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
         fire(stage, "growth-next");
         assertEquals("git-token", focused(stage));
@@ -132,31 +133,31 @@ class AddNodeDialogIT {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void removesNodeFromPlanWhenRefusedRunIsAbandoned(boolean refused) {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
-        workbench.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
-        workbench.saved.add(
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
+        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        adapters.saved.add(
                 UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         fire(stage, "open-home");
         fire(stage, "cluster-growth");
-        workbench.accessProblem = Optional.of(Problem.blocking(
+        adapters.accessProblem = Optional.of(Problem.blocking(
                 ProblemCode.GIT_TOKEN_MISSING, Map.of("url", "https://git.example.com/ann/home.git", "user", "git")));
         fire(stage, "growth-next");
         fire(stage, "growth-next");
-        workbench.accessProblem = refused
+        adapters.accessProblem = refused
                 ? Optional.of(Problem.blocking(ProblemCode.CLUSTER_BUSY, Map.of("host", "node1")))
                 : Optional.empty();
         fire(stage, "growth-next");
         assertEquals(
                 PageId.RUN,
                 Fx.get(() -> window.session.wizard().currentProperty().get()));
-        assertEquals(4, Fx.get(() -> workbench.saved.getLast().nodes().size()), "it can be tried again");
+        assertEquals(4, Fx.get(() -> adapters.saved.getLast().nodes().size()), "it can be tried again");
         Fx.run(() -> window.session.wizard().navigateTo(PageId.CLUSTER));
         assertEquals(
-                refused ? 3 : 4, Fx.get(() -> workbench.saved.getLast().nodes().size()));
+                refused ? 3 : 4, Fx.get(() -> adapters.saved.getLast().nodes().size()));
         assertEquals(
                 refused ? 3 : 4,
                 Fx.get(() -> window.session.draft().get().nodes().size()));
@@ -187,25 +188,24 @@ class AddNodeDialogIT {
 
     @Test
     void returnsFocusToNextAfterChecks() {
-        FakeWorkbench workbench = new FakeWorkbench();
+        FakeAdapters adapters = new FakeAdapters();
         Deque<Runnable> background = new ArrayDeque<>();
         Fx.run(() -> {
             PageContext context = new PageContext(
-                    workbench,
-                    new DraftModel(workbench::check, UiSamples.draft()),
+                    new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
                     TEXTS,
                     Runnable::run,
                     background::add,
                     () -> UiSamples.NOW);
-            NodesViewModel clusterNodes = new NodesViewModel(context);
-            AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+            NodesViewModel clusterNodes = new ViewModelFactory(adapters).nodes(context);
+            AddNodeViewModel model = new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field);
             Stage stage = Screenshots.show(
                     Theme.LIGHT,
                     AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}),
                     Screenshots.WIDTH,
                     Screenshots.HEIGHT);
             Scene scene = stage.getScene();
-            model.draft().get().nodes().forEach(node -> workbench.hosts.pinned.add(node.host()));
+            model.draft().get().nodes().forEach(node -> adapters.hosts.pinned.add(node.host()));
             background.clear();
             Button next = (Button) scene.lookup("#growth-next");
             next.requestFocus();
@@ -222,17 +222,16 @@ class AddNodeDialogIT {
     /** For a finding that can only be fixed on the machine, the focus moves to the re-check button. */
     @Test
     void nextFocusesBlockingFinding() {
-        FakeWorkbench workbench = new FakeWorkbench();
+        FakeAdapters adapters = new FakeAdapters();
         Fx.run(() -> {
             PageContext context = new PageContext(
-                    workbench,
-                    new DraftModel(workbench::check, UiSamples.draft()),
+                    new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
                     TEXTS,
                     Runnable::run,
                     Runnable::run,
                     () -> UiSamples.NOW);
-            NodesViewModel clusterNodes = new NodesViewModel(context);
-            AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+            NodesViewModel clusterNodes = new ViewModelFactory(adapters).nodes(context);
+            AddNodeViewModel model = new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field);
             Finding lowMemory = new Finding(
                     "res.mem",
                     "node4",
@@ -250,13 +249,13 @@ class AddNodeDialogIT {
             Scene scene = new Scene(AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}));
             Theme.LIGHT.applyTo(scene);
             scene.getRoot().applyCss();
-            model.draft().get().nodes().forEach(node -> workbench.hosts.pinned.add(node.host()));
-            workbench.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory));
+            model.draft().get().nodes().forEach(node -> adapters.hosts.pinned.add(node.host()));
+            adapters.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory));
             model.next();
             scene.getRoot().applyCss();
             model.next();
             assertEquals("accept-node4-res-mem", scene.getFocusOwner().getId());
-            workbench.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory, foreignK3s));
+            adapters.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory, foreignK3s));
             model.nodes().runPreflight(() -> {});
             model.next();
             assertEquals("preflight-run", scene.getFocusOwner().getId());

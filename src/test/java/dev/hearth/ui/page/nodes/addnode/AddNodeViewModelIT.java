@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
@@ -25,12 +28,11 @@ import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.Preflight;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.ui.OperationType;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel.Step;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.testing.FakeFxThread;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,40 +49,43 @@ import org.junit.jupiter.api.Test;
 
 /** Adds a node using the real checks, plan and engine on simulated machines. */
 class AddNodeViewModelIT {
-    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    private final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     private final FakeFxThread fxThread = new FakeFxThread();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
     private final DraftModel draft = new DraftModel(
-            workbench::check,
-            workbench.initialDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
+            ClusterDraftValidator::validate,
+            adapters.initialDraft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
     private final PageContext context =
-            new PageContext(workbench, draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, workbench.clock());
-    private final NodesViewModel clusterNodes = fxThread.get(() -> new NodesViewModel(context));
+            new PageContext(draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, adapters.clock());
+    private final NodesViewModel clusterNodes = fxThread.get(() -> new ViewModelFactory(adapters).nodes(context));
     private final List<PreparedPlan> started = new ArrayList<>();
     private AddNodeViewModel model;
 
     @BeforeEach
     void buildCluster() throws Exception {
         for (NodeSpec node : draft.spec().orElseThrow().nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(
-                                workbench.prepare(draft.spec().orElseThrow()),
+                                adapters.useCases()
+                                        .buildCluster()
+                                        .plan(draft.spec().orElseThrow()),
                                 RunEvent.Mode.APPLY,
                                 entry -> {},
                                 line -> {})
                         .await());
-        model = fxThread.get(() -> new AddNodeViewModel(context, clusterNodes, clusterNodes::field));
+        model = fxThread.get(() -> new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field));
         model.onStart(started::add);
     }
 
     @AfterEach
     void tearDown() {
         fxThread.run(model::stop);
-        workbench.close();
+        adapters.close();
         fxThread.close();
         background.shutdown();
     }
@@ -157,8 +162,8 @@ class AddNodeViewModelIT {
                 "it was looked what changes",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         assertEquals(List.of(), fxThread.get(() -> model.problemsProperty().getValue()));
-        assertEquals(0, model.existingNodeChangeCount());
-        assertEquals("", model.restartedWorkloads());
+        assertEquals(0, model.review().existingNodeChangeCount());
+        assertEquals("", model.review().restartedWorkloads());
         assertTrue(model.dryRunProperty().getValue().count("node4") > 0);
         assertEquals(3, draft.get().nodes().size(), "nothing is changed before it is begun");
         fxThread.run(model::next);
@@ -172,7 +177,8 @@ class AddNodeViewModelIT {
                 "no key takes it out of the plan");
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(started.getFirst(), RunEvent.Mode.APPLY, entry -> {}, line -> {})
                         .await());
     }
@@ -189,13 +195,13 @@ class AddNodeViewModelIT {
                 "it was looked what changes",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
         fxThread.run(model::next);
-        workbench.clusters().save(draft.get());
+        adapters.clusters().save(draft.get());
         RunState run = RunState.of(Plan.of(List.of(), true))
                 .apply(new JournalEntry(
-                        1, workbench.clock().instant(), new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ZERO)));
+                        1, adapters.clock().instant(), new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ZERO)));
         fxThread.run(() -> draft.lastRunProperty().set(Optional.of(run)));
         model.revertIfNotJoined();
-        assertEquals(4, workbench.clusters().load(draft.get().name()).nodes().size());
+        assertEquals(4, adapters.clusters().load(draft.get().name()).nodes().size());
     }
 
     @Test
@@ -230,12 +236,12 @@ class AddNodeViewModelIT {
 
     @Test
     void blocksWhileClusterIsDegraded() {
-        workbench.homelab().setPower("node2", false);
+        adapters.homelab().setPower("node2", false);
         fxThread.await(
                 "the cluster sees it",
-                () -> workbench
-                        .operations()
-                        .health(draft.spec().orElseThrow())
+                () -> adapters.useCases()
+                        .checkHealth()
+                        .check(draft.spec().orElseThrow())
                         .notReadyNodes()
                         .contains("node2"));
         runChecks();
@@ -251,13 +257,16 @@ class AddNodeViewModelIT {
     void acceptsExternallyJoinedNodeButRejectsNameClash() throws Exception {
         NodeSpec other =
                 fxThread.get(() -> model.draft().spec().orElseThrow().nodes().getLast());
-        workbench.hosts().pin(other.access(), workbench.hosts().fetchHostKey(other.access()));
+        adapters.hosts().pin(other.access(), adapters.hosts().fetchHostKey(other.access()));
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(
-                                workbench.prepare(
-                                        fxThread.get(() -> model.draft().spec().orElseThrow())),
+                                adapters.useCases()
+                                        .buildCluster()
+                                        .plan(fxThread.get(
+                                                () -> model.draft().spec().orElseThrow())),
                                 RunEvent.Mode.APPLY,
                                 entry -> {},
                                 line -> {})
@@ -275,19 +284,22 @@ class AddNodeViewModelIT {
 
     @Test
     void opensRemediatedFirewallsForNewNode() throws Exception {
-        workbench.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
+        adapters.homelab().setFault(SimulatedFault.FIREWALL_8472, true);
         fxThread.run(() -> draft.edit(current ->
                 current.withDecisions(current.decisions().toggleRemediations(List.of("node2/net.fw"), true))));
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(
-                                workbench.prepare(draft.spec().orElseThrow()),
+                                adapters.useCases()
+                                        .buildCluster()
+                                        .plan(draft.spec().orElseThrow()),
                                 RunEvent.Mode.APPLY,
                                 entry -> {},
                                 line -> {})
                         .await());
-        model = fxThread.get(() -> new AddNodeViewModel(context, clusterNodes, clusterNodes::field));
+        model = fxThread.get(() -> new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field));
         model.onStart(started::add);
         type("nodes.role", "agent");
         runChecks();
@@ -299,18 +311,19 @@ class AddNodeViewModelIT {
         fxThread.await(
                 "it was looked what changes",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
-        assertEquals(0, model.existingNodeChangeCount());
+        assertEquals(0, model.review().existingNodeChangeCount());
         assertEquals(
                 List.of(new PlannedChange(
                         PlannedChange.Verb.OPEN,
                         "ufw prepend allow from 192.168.5.14 to any port 8472 proto udp comment Hearth",
                         "node2")),
-                model.firewallChanges());
+                model.review().firewallChanges());
         assertEquals(List.of(), fxThread.get(() -> model.problemsProperty().getValue()));
         fxThread.run(model::next);
         assertEquals(
                 RunEvent.Outcome.READY,
-                workbench
+                adapters.useCases()
+                        .runPlan()
                         .start(started.getFirst(), RunEvent.Mode.APPLY, entry -> {}, line -> {})
                         .await());
     }
@@ -318,17 +331,15 @@ class AddNodeViewModelIT {
     @Test
     void blocksInsteadOfRepairingDrift() throws Exception {
         var access = draft.spec().orElseThrow().nodes().getFirst().access();
-        workbench
-                .hosts()
+        adapters.hosts()
                 .connect(access)
                 .run(dev.hearth.node.NodeCommands.writeFile(
                         "/etc/rancher/k3s/config.yaml",
                         "0600",
                         Secret.of("# hearth-cluster: practice\nnode-name: \"node1\"\n")));
-        workbench
-                .homelab()
+        adapters.homelab()
                 .apis()
-                .open("192.168.5.200", workbench.kubeconfigs().load(workbench.kubeconfig("practice")))
+                .open("192.168.5.200", adapters.kubeconfigs().load(adapters.kubeconfig("practice")))
                 .apply(KubeVipManifests.manifests(
                                 Ipv4.of("192.168.5.200"),
                                 "eth9",
@@ -343,8 +354,8 @@ class AddNodeViewModelIT {
         fxThread.await(
                 "it was looked what changes",
                 () -> model.reviewedPlanProperty().getValue().isPresent());
-        assertTrue(model.existingNodeChangeCount() > 0);
-        assertEquals("DaemonSet kube-system/kube-vip-ds", model.restartedWorkloads());
+        assertTrue(model.review().existingNodeChangeCount() > 0);
+        assertEquals("DaemonSet kube-system/kube-vip-ds", model.review().restartedWorkloads());
         assertEquals(
                 List.of(ProblemCode.OTHERS_WOULD_CHANGE),
                 fxThread.get(() -> model.problemsProperty().getValue().stream()

@@ -4,8 +4,10 @@ package dev.hearth.ui.page.nodes.addnode;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -14,10 +16,10 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.simulator.clock.FastForwardClock;
 import dev.hearth.simulator.fault.SimulatedFault;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
 import dev.hearth.ui.testing.FakeFxThread;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,30 +34,29 @@ import org.junit.jupiter.api.Timeout;
 /** A node joins although the Git repository is unreachable. Uses the real plan on simulated machines. */
 @Timeout(180)
 class AddNodeWithoutGitIT {
-    private final PracticeWorkbench workbench = PracticeWorkbench.create(new FastForwardClock());
+    private final PracticeAdapters adapters = PracticeAdapters.create(new FastForwardClock());
     private final FakeFxThread fxThread = new FakeFxThread();
     private final ExecutorService background = Executors.newVirtualThreadPerTaskExecutor();
     private final DraftModel draft = new DraftModel(
-            workbench::check,
-            workbench
-                    .initialDraft()
-                    .withPlatform(workbench
-                            .initialDraft()
+            ClusterDraftValidator::validate,
+            adapters.initialDraft()
+                    .withPlatform(adapters.initialDraft()
                             .platform()
                             .withGit(new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", ""))));
     private final PageContext context =
-            new PageContext(workbench, draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, workbench.clock());
+            new PageContext(draft, Texts.forLocale(Locale.ENGLISH), fxThread, background, adapters.clock());
     private final List<PreparedPlan> started = new ArrayList<>();
 
     @AfterEach
     void tearDown() {
-        workbench.close();
+        adapters.close();
         fxThread.close();
         background.shutdown();
     }
 
     private RunEvent.Outcome run(PreparedPlan prepared) throws Exception {
-        return workbench
+        return adapters.useCases()
+                .runPlan()
                 .start(prepared, RunEvent.Mode.APPLY, entry -> {}, line -> {})
                 .await();
     }
@@ -63,12 +64,15 @@ class AddNodeWithoutGitIT {
     @Test
     void joinsNodeAndLeavesGitStepsToRepair() throws Exception {
         for (NodeSpec node : draft.spec().orElseThrow().nodes()) {
-            workbench.hosts().pin(node.access(), workbench.hosts().fetchHostKey(node.access()));
+            adapters.hosts().pin(node.access(), adapters.hosts().fetchHostKey(node.access()));
         }
-        assertEquals(RunEvent.Outcome.READY, run(workbench.prepare(draft.spec().orElseThrow())));
-        workbench.homelab().setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, true);
-        NodesViewModel clusterNodes = fxThread.get(() -> new NodesViewModel(context));
-        AddNodeViewModel model = fxThread.get(() -> new AddNodeViewModel(context, clusterNodes, clusterNodes::field));
+        assertEquals(
+                RunEvent.Outcome.READY,
+                run(adapters.useCases().buildCluster().plan(draft.spec().orElseThrow())));
+        adapters.homelab().setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, true);
+        NodesViewModel clusterNodes = fxThread.get(() -> new ViewModelFactory(adapters).nodes(context));
+        AddNodeViewModel model =
+                fxThread.get(() -> new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field));
         model.onStart(started::add);
         fxThread.run(() -> model.nodes().field("nodes.role").textProperty().set("agent"));
         fxThread.run(model::next);
@@ -96,9 +100,9 @@ class AddNodeWithoutGitIT {
                 started.getFirst().plan().ordinal(PlatformStepIds.RECOVERY_KIT).isPresent(),
                 "the kit holds the plan with the node");
         assertEquals(RunEvent.Outcome.READY, run(started.getFirst()));
-        workbench.homelab().setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, false);
+        adapters.homelab().setFault(SimulatedFault.GIT_HOST_KEY_CHANGED, false);
         assertEquals(
                 RunEvent.Outcome.READY,
-                run(workbench.operations().repair(draft.spec().orElseThrow())));
+                run(adapters.useCases().repairCluster().plan(draft.spec().orElseThrow())));
     }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -13,12 +15,12 @@ import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
-import dev.hearth.ui.Workbench.PreparedPlan;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel.Step;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,20 +33,20 @@ import org.junit.jupiter.api.Test;
 class MissingSecretFieldsTest {
     private static final Problem SUDO =
             Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final PageContext context = new PageContext(
-            workbench,
-            new DraftModel(workbench::check, UiSamples.draft()),
+            new DraftModel(ClusterDraftValidator::validate, UiSamples.draft()),
             Texts.forLocale(Locale.ENGLISH),
             Runnable::run,
             Runnable::run,
             () -> UiSamples.NOW);
-    private final NodesViewModel clusterNodes = new NodesViewModel(context);
-    private final AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+    private final NodesViewModel clusterNodes = new ViewModelFactory(adapters).nodes(context);
+    private final AddNodeViewModel model =
+            new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field);
     private final List<PreparedPlan> started = new ArrayList<>();
 
     MissingSecretFieldsTest() {
-        model.draft().get().nodes().forEach(node -> workbench.hosts.pinned.add(node.host()));
+        model.draft().get().nodes().forEach(node -> adapters.hosts.pinned.add(node.host()));
         model.onStart(started::add);
     }
 
@@ -65,17 +67,17 @@ class MissingSecretFieldsTest {
 
     @Test
     void promptsForPasswordOfExistingNodesDuringChecks() {
-        workbench.preflight = spec -> new Report(
+        adapters.preflight = spec -> new Report(
                 UiSamples.NOW,
                 spec.nodes().stream()
                         .map(node -> new Finding(
                                 "ssh",
                                 node.name(),
-                                workbench.secrets.containsKey(SecretRef.sudoPassword(node.name()))
+                                adapters.secrets.containsKey(SecretRef.sudoPassword(node.name()))
                                         ? Status.OK
                                         : Status.BLOCKING,
                                 "",
-                                workbench.secrets.containsKey(SecretRef.sudoPassword(node.name())) ? null : SUDO))
+                                adapters.secrets.containsKey(SecretRef.sudoPassword(node.name())) ? null : SUDO))
                         .toList());
         model.nodes().field("nodes.ssh.sudo-password").textProperty().set("of node4 alone");
         model.next();
@@ -100,8 +102,8 @@ class MissingSecretFieldsTest {
         type("of all");
         model.next();
         assertEquals(List.of(), model.nodes().preflight().unresolvedFindings());
-        assertEquals(Secret.of("of all"), workbench.secrets.get(SecretRef.sudoPassword("node1")));
-        assertEquals(Secret.of("of node4 alone"), workbench.secrets.get(SecretRef.sudoPassword("node4")));
+        assertEquals(Secret.of("of all"), adapters.secrets.get(SecretRef.sudoPassword("node1")));
+        assertEquals(Secret.of("of node4 alone"), adapters.secrets.get(SecretRef.sudoPassword("node4")));
         model.next();
         assertEquals(Step.REVIEW, model.stepProperty().getValue());
         model.cancel();
@@ -112,14 +114,14 @@ class MissingSecretFieldsTest {
     @Test
     void repeatsIncompleteDryRunBeforeStarting() {
         model.next();
-        workbench.accessProblem = Optional.of(SUDO);
+        adapters.accessProblem = Optional.of(SUDO);
         model.next();
         assertEquals(List.of("ssh.sudo-password", RecoveryPassphrasePrompt.PATH), requestedFields());
         assertEquals(List.of(), model.problemsProperty().getValue(), "a field stands for it");
         assertFalse(model.canContinue());
         type("of all");
         assertTrue(model.canContinue());
-        workbench.accessProblem = Optional.empty();
+        adapters.accessProblem = Optional.empty();
         model.next();
         assertFalse(model.missingSecrets().isBlocked());
         assertEquals(

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearth.bootstrap.PracticeWorkbench;
+import dev.hearth.application.Adapters;
+import dev.hearth.bootstrap.ForwardingAdapters;
+import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -14,10 +17,9 @@ import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.support.memory.AbstractSecretStore;
-import dev.hearth.ui.Workbench;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
-import dev.hearth.ui.testing.FakePorts;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 class RecoveryPassphrasePromptIT {
     private static final String FILE = "/home/ann/home.kit.age";
-    private final PracticeWorkbench workbench = PracticeWorkbench.create();
+    private final PracticeAdapters adapters = PracticeAdapters.create();
     /** Practice mode knows every secret. This store knows none until it is entered. */
     private final SecretStore secrets = new AbstractSecretStore(Map.of()) {
         @Override
@@ -39,28 +41,28 @@ class RecoveryPassphrasePromptIT {
         }
     };
 
-    private final Workbench withoutSecrets = FakePorts.port(
-            Workbench.class, (name, arguments) -> name.equals("secrets") ? secrets : workbench.recoveryKits());
+    private final Adapters withoutSecrets = new ForwardingAdapters(adapters) {
+        @Override
+        public SecretStore secrets() {
+            return secrets;
+        }
+    };
     private final List<String> verified = new ArrayList<>();
     private final List<Runnable> background = new ArrayList<>();
 
     @AfterEach
     void tearDown() {
-        workbench.close();
+        adapters.close();
     }
 
     private RecoveryPassphrasePrompt promptFor(ClusterDraft.Platform platform) {
-        DraftModel draft =
-                new DraftModel(workbench::check, workbench.initialDraft().withPlatform(platform));
+        DraftModel draft = new DraftModel(
+                ClusterDraftValidator::validate, adapters.initialDraft().withPlatform(platform));
         return new RecoveryPassphrasePrompt(
-                new PageContext(
-                        withoutSecrets,
-                        draft,
-                        Texts.forLocale(Locale.ENGLISH),
-                        Runnable::run,
-                        Runnable::run,
-                        workbench.clock()),
-                draft);
+                new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, adapters.clock()),
+                draft,
+                secrets,
+                withoutSecrets.useCases().checkRecoveryKit());
     }
 
     private RecoveryPassphrasePrompt promptWithKit() {
@@ -81,8 +83,7 @@ class RecoveryPassphrasePromptIT {
 
     @Test
     void continuesOnlyIfPassphraseDecryptsKit() throws Exception {
-        workbench
-                .recoveryKits()
+        adapters.recoveryKits()
                 .write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
         RecoveryPassphrasePrompt prompt = promptWithKit();
         assertTrue(prompt.isRequired());
@@ -102,27 +103,19 @@ class RecoveryPassphrasePromptIT {
 
     @Test
     void doesNotContinueAfterCancel() throws Exception {
-        workbench
-                .recoveryKits()
+        adapters.recoveryKits()
                 .write(Path.of(FILE), Secret.of("four words of mine"), Map.of("plan.yaml", Secret.of("name: home")));
-        Workbench delegating = FakePorts.port(Workbench.class, (name, arguments) -> switch (name) {
-            case "secrets" -> secrets;
-            case "recoveryKits" -> workbench.recoveryKits();
-            case "check" -> workbench.check((ClusterDraft) arguments[0]);
-            case "hosts" -> workbench.hosts();
-            case "ssh" -> workbench.ssh();
-            default -> throw new UnsupportedOperationException(name);
-        });
+
         DraftModel draft = new DraftModel(
-                workbench::check,
-                workbench
-                        .initialDraft()
+                ClusterDraftValidator::validate,
+                adapters.initialDraft()
                         .withPlatform(ClusterDraft.Platform.empty()
                                 .withRecovery(new ClusterDraft.Recovery(FILE, "a drawer", ""))));
         PageContext context = new PageContext(
-                delegating, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, workbench.clock());
-        NodesViewModel clusterNodes = new NodesViewModel(context);
-        AddNodeViewModel model = new AddNodeViewModel(context, clusterNodes, clusterNodes::field);
+                draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, background::add, adapters.clock());
+        NodesViewModel clusterNodes = new ViewModelFactory(withoutSecrets).nodes(context);
+        AddNodeViewModel model =
+                new ViewModelFactory(withoutSecrets).addNode(context, clusterNodes, clusterNodes::field);
         background.clear();
         assertTrue(model.kitPassphrase().isRequired());
         model.kitPassphrase().field().textProperty().set("four words of mine");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -16,8 +17,9 @@ import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.hostkey.HostKeyPrompt;
 import dev.hearth.ui.hostkey.UnconfirmedHostKey;
 import dev.hearth.ui.page.nodes.editor.NodesViewModel;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,11 +29,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ExistingClusterImportViewModelIT {
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final PageContext context = new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
-    private final ExistingClusterImportViewModel model = new ExistingClusterImportViewModel(context);
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final PageContext context =
+            new PageContext(draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW);
+    private final ExistingClusterImportViewModel model = new ViewModelFactory(adapters).clusterImport(context);
     private final List<Imported> imported = new ArrayList<>();
 
     private void enterServer() {
@@ -54,44 +56,43 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void confirmsHostKeysBeforeInspectingAndOpening() {
-        workbench.adoption = Optional.of(UiSamples.adoption());
+        adapters.adoption = Optional.of(UiSamples.adoption());
         enterServer();
         model.lookUp();
         hostKeyQuestion().answer().accept(false);
-        assertEquals(0, workbench.adoptionCount);
+        assertEquals(0, adapters.adoptionCount);
         assertFalse(model.busyProperty().getValue());
         model.lookUp();
         assertTrue(model.busyProperty().getValue());
         hostKeyQuestion().answer().accept(true);
         assertTrue(hasResult());
-        assertEquals(List.of(), workbench.saved, "nothing is kept before somebody wants it");
+        assertEquals(List.of(), adapters.saved, "nothing is kept before somebody wants it");
         model.open();
         assertEquals(
                 List.of("node2", "node3"),
                 hostKeyQuestion().keys().stream().map(UnconfirmedHostKey::node).toList());
         hostKeyQuestion().answer().accept(true);
-        assertEquals(List.of(new Imported(workbench.adoption.get().draft(), true)), imported);
+        assertEquals(List.of(new Imported(adapters.adoption.get().draft(), true)), imported);
         assertEquals(
-                List.of("home"),
-                workbench.saved.stream().map(ClusterDraft::name).toList());
-        assertEquals(List.of("home"), workbench.built);
+                List.of("home"), adapters.saved.stream().map(ClusterDraft::name).toList());
+        assertEquals(List.of("home"), adapters.built);
     }
 
     @Test
     void takesServerFromKubeconfig() {
-        workbench.servers = Optional.of(List.of(
+        adapters.servers = Optional.of(List.of(
                 new ClusterDraft.Node("node2", "192.168.1.12", "", "server", "", ClusterDraft.Ssh.empty()),
                 new ClusterDraft.Node("node1", "192.168.1.11", "", "server", "", ClusterDraft.Ssh.empty())));
         model.loadKubeconfig(Path.of("kubeconfig"));
         assertEquals(
                 "192.168.1.12", model.nodes().field("nodes.host").textProperty().get());
-        assertEquals(workbench.servers, model.serversProperty().getValue().value());
+        assertEquals(adapters.servers, model.serversProperty().getValue().value());
     }
 
     @Test
     void keepsInputWhenKubeconfigIsUnusable() {
-        workbench.adoption = Optional.of(UiSamples.adoption());
-        workbench.hosts.pinned.add("192.168.1.11");
+        adapters.adoption = Optional.of(UiSamples.adoption());
+        adapters.hosts.pinned.add("192.168.1.11");
         enterServer();
         model.loadKubeconfig(Path.of("kubeconfig"));
         assertEquals(
@@ -106,27 +107,27 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void transfersSecretsOnImportAndDiscardsThemOtherwise() {
-        workbench.adoption = Optional.of(UiSamples.adoption());
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.adoption = Optional.of(UiSamples.adoption());
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         enterServer();
         model.lookUp();
-        assertEquals(Optional.of(Secret.of("canary-password")), workbench.find(SecretRef.sshPassword("server")));
-        NodesViewModel pages = new NodesViewModel(context);
+        assertEquals(Optional.of(Secret.of("canary-password")), adapters.find(SecretRef.sshPassword("server")));
+        NodesViewModel pages = new ViewModelFactory(adapters).nodes(context);
         model.arrival().onImported(plan -> model.transferSecrets(pages, plan.draft()));
         model.open();
         model.cancel();
-        assertEquals(Optional.of(Secret.of("canary-password")), workbench.find(SecretRef.sshPassword("node3")));
-        assertEquals(Optional.empty(), workbench.find(SecretRef.sshPassword("server")));
-        ExistingClusterImportViewModel other = new ExistingClusterImportViewModel(context);
+        assertEquals(Optional.of(Secret.of("canary-password")), adapters.find(SecretRef.sshPassword("node3")));
+        assertEquals(Optional.empty(), adapters.find(SecretRef.sshPassword("server")));
+        ExistingClusterImportViewModel other = new ViewModelFactory(adapters).clusterImport(context);
         other.nodes().field("ssh.password").textProperty().set("canary-other");
         other.cancel();
-        assertFalse(workbench.secrets.containsValue(Secret.of("canary-other")));
+        assertFalse(adapters.secrets.containsValue(Secret.of("canary-other")));
     }
 
     @Test
     void importsIncompletePlanAsDraft() {
-        workbench.adoption = Optional.of(UiSamples.incompleteAdoption());
-        workbench.hosts.pinned.add("192.168.1.11");
+        adapters.adoption = Optional.of(UiSamples.incompleteAdoption());
+        adapters.hosts.pinned.add("192.168.1.11");
         enterServer();
         model.lookUp();
         List<ProblemCode> problemCodes = model.lookupProperty().getValue().value().orElseThrow().problems().stream()
@@ -135,14 +136,14 @@ class ExistingClusterImportViewModelIT {
         assertEquals(List.of(ProblemCode.FIELD_EMPTY), problemCodes);
         model.open();
         assertEquals(List.of(false), imported.stream().map(Imported::complete).toList());
-        assertEquals(List.of(), workbench.built);
+        assertEquals(List.of(), adapters.built);
     }
 
     /** The consequences of having no VIP are explained, but no input is required. */
     @Test
     void importsClusterWithoutVip() {
-        workbench.adoption = Optional.of(UiSamples.adoptionWithoutVip());
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.adoption = Optional.of(UiSamples.adoptionWithoutVip());
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         enterServer();
         model.lookUp();
         ExistingClusterImportViewModel.Inspection result =
@@ -153,18 +154,18 @@ class ExistingClusterImportViewModelIT {
         assertTrue(result.spec().isPresent());
         model.open();
         assertEquals(List.of(true), imported.stream().map(Imported::complete).toList());
-        assertEquals(List.of("home"), workbench.built);
+        assertEquals(List.of("home"), adapters.built);
     }
 
     @Test
     void keepsInputAfterFailureAndBack() {
-        workbench.hosts.pinned.add("192.168.1.11");
+        adapters.hosts.pinned.add("192.168.1.11");
         enterServer();
         model.lookUp();
         assertEquals(
                 Optional.of(ProblemCode.ADOPT_NO_SERVER),
                 model.lookupProperty().getValue().problem().map(Problem::code));
-        workbench.adoption = Optional.of(UiSamples.adoption());
+        adapters.adoption = Optional.of(UiSamples.adoption());
         model.lookUp();
         assertTrue(hasResult());
         model.back();
@@ -178,16 +179,16 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void rejectsDuplicateNameBeforeInspecting() {
-        workbench.saved.add(UiSamples.draft());
-        workbench.listed.add(new dev.hearth.port.ClusterStore.StoredCluster(
+        adapters.saved.add(UiSamples.draft());
+        adapters.listed.add(new dev.hearth.port.ClusterStore.StoredCluster(
                 "home", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
-        workbench.hosts.pinned.add("192.168.1.11");
+        adapters.hosts.pinned.add("192.168.1.11");
         enterServer();
         model.lookUp();
         assertEquals(
                 Optional.of(ProblemCode.CLUSTER_ALREADY_HERE),
                 model.lookupProperty().getValue().problem().map(Problem::code));
-        assertEquals(0, workbench.adoptionCount);
+        assertEquals(0, adapters.adoptionCount);
     }
 
     @Test
@@ -205,6 +206,6 @@ class ExistingClusterImportViewModelIT {
         assertTrue(
                 model.nodes().field("nodes.address").problemProperty().get().isPresent(),
                 "a name needs an address beside it");
-        assertEquals(0, workbench.adoptionCount);
+        assertEquals(0, adapters.adoptionCount);
     }
 }

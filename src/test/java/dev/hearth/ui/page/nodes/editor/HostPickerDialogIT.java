@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -28,9 +28,9 @@ class HostPickerDialogIT {
 
     @Test
     void reportsPartialScanOfLargeSubnet() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.networkScanner = (targets, known, done) -> UiSamples.occupancy();
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.networkScanner = (targets, known, done) -> UiSamples.occupancy();
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         ClusterDraft.Network lan = UiSamples.draft().network();

@@ -8,14 +8,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Node;
 import dev.hearth.domain.cluster.ClusterDraft.Ssh;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.ssh.SshHost;
 import dev.hearth.domain.ssh.SshHostList;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.editor.HostPickerViewModel.Source;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,10 +27,11 @@ import org.junit.jupiter.api.Test;
 class HostPickerViewModelTest {
     private static final SshHost PI = new SshHost("Pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false);
 
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final NodesViewModel nodes = new NodesViewModel(new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final NodesViewModel nodes = new ViewModelFactory(adapters)
+            .nodes(new PageContext(
+                    draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
     private final HostPickerViewModel picker = nodes.hostPicker();
 
     @Test
@@ -54,8 +57,8 @@ class HostPickerViewModelTest {
 
     @Test
     void configuredHostKeepsAliasAndSshSettings() {
-        workbench.ssh.hosts.add(PI);
-        workbench.ssh.hosts.add(new SshHost("router", "192.168.1.1", "", "", "", "", false));
+        adapters.ssh.hosts.add(PI);
+        adapters.ssh.hosts.add(new SshHost("router", "192.168.1.1", "", "", "", "", false));
         draft.set(UiSamples.draft());
         picker.open("");
         assertTrue(picker.selectedProperty().get().isEmpty(), "the user says which");
@@ -74,7 +77,7 @@ class HostPickerViewModelTest {
     void configuredHostUsesOpenSshDefaultsForUnsetValues() {
         SshHost far = new SshHost("far", "10.0.0.21", "pi", "2222", "~/.ssh/far", "gate@10.0.0.1", false);
         SshHost near = new SshHost("near", "192.168.1.22", "pi", "", "", "", false);
-        workbench.ssh.hosts.addAll(List.of(far, near));
+        adapters.ssh.hosts.addAll(List.of(far, near));
         for (SshHost host : List.of(far, near)) {
             picker.open("");
             picker.setSelected(host, true);
@@ -129,8 +132,9 @@ class HostPickerViewModelTest {
     @Test
     void addsNoNodesWhenClusterChangesDuringResolution() {
         List<Runnable> pending = new ArrayList<>();
-        NodesViewModel deferred = new NodesViewModel(new PageContext(
-                workbench, draft, Texts.forLocale(Locale.ENGLISH), pending::add, Runnable::run, () -> UiSamples.NOW));
+        NodesViewModel deferred = new ViewModelFactory(adapters)
+                .nodes(new PageContext(
+                        draft, Texts.forLocale(Locale.ENGLISH), pending::add, Runnable::run, () -> UiSamples.NOW));
         draft.open(UiSamples.draft());
         deferred.hostPicker().open("ann@pi1.lan\nann@pi2.lan");
         deferred.hostPicker().addSelected();
@@ -145,9 +149,9 @@ class HostPickerViewModelTest {
     @Test
     void scansLanExceptWorkstation() {
         draft.set(UiSamples.draft());
-        Ipv4 localAddress = workbench.network.interfaces().getFirst().address();
+        Ipv4 localAddress = adapters.network.interfaces().getFirst().address();
         List<Ipv4> scanned = new ArrayList<>();
-        workbench.networkScanner = (targets, known, done) -> {
+        adapters.networkScanner = (targets, known, done) -> {
             scanned.addAll(targets);
             return UiSamples.occupancy();
         };
@@ -178,7 +182,7 @@ class HostPickerViewModelTest {
 
     @Test
     void resolvesHostName() {
-        workbench.network.names.put("pi5.home.arpa", Ipv4.of("192.168.1.25"));
+        adapters.network.names.put("pi5.home.arpa", Ipv4.of("192.168.1.25"));
         draft.set(UiSamples.draft());
         picker.open("pi5.home.arpa");
         picker.addSelected();

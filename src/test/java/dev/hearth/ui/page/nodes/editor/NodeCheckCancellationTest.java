@@ -6,13 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.Preflight;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.nodes.preflight.PreflightViewModel;
 import dev.hearth.ui.page.nodes.ssh.NodeConnectionStatus;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.List;
 import java.util.Locale;
@@ -27,29 +29,29 @@ import org.junit.jupiter.api.Timeout;
 /** The test thread runs the tasks meant for the FX thread, which makes their order deterministic. */
 @Timeout(30)
 class NodeCheckCancellationTest {
-    private final FakeWorkbench workbench = new FakeWorkbench();
+    private final FakeAdapters adapters = new FakeAdapters();
     private final BlockingQueue<Runnable> ui = new LinkedBlockingQueue<>();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final NodesViewModel nodes = new NodesViewModel(new PageContext(
-            workbench,
-            draft,
-            Texts.forLocale(Locale.ENGLISH),
-            ui::add,
-            task -> Thread.ofVirtual().start(task),
-            () -> UiSamples.NOW));
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final NodesViewModel nodes = new ViewModelFactory(adapters)
+            .nodes(new PageContext(
+                    draft,
+                    Texts.forLocale(Locale.ENGLISH),
+                    ui::add,
+                    task -> Thread.ofVirtual().start(task),
+                    () -> UiSamples.NOW));
     private final CountDownLatch started = new CountDownLatch(1);
     private final CountDownLatch interrupted = new CountDownLatch(1);
 
     @BeforeEach
     void open() {
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         draft.set(UiSamples.draft());
         nodes.select(0);
     }
 
     @Test
     void stoppedPreflightIsInterruptedAndReset() throws Exception {
-        workbench.preflight = spec -> blockUntilInterrupted();
+        adapters.preflight = spec -> blockUntilInterrupted();
         nodes.runPreflight(() -> {});
         await(started);
         assertTrue(nodes.stop());
@@ -62,10 +64,10 @@ class NodeCheckCancellationTest {
 
     @Test
     void stoppedRecheckKeepsPreviousReport() throws Exception {
-        workbench.preflight = spec -> UiSamples.reportWithFindings();
+        adapters.preflight = spec -> UiSamples.reportWithFindings();
         nodes.runPreflight(() -> {});
         runUntil(PreflightViewModel.Phase.FINISHED);
-        workbench.preflight = spec -> blockUntilInterrupted();
+        adapters.preflight = spec -> blockUntilInterrupted();
         nodes.runPreflight(() -> {});
         await(started);
         assertEquals(
@@ -82,7 +84,7 @@ class NodeCheckCancellationTest {
                         .orElseThrow()
                         .findings()
                         .size());
-        workbench.preflight = spec -> new Preflight.Report(UiSamples.NOW, List.of());
+        adapters.preflight = spec -> new Preflight.Report(UiSamples.NOW, List.of());
         nodes.runPreflight(() -> {});
         runUntil(PreflightViewModel.Phase.FINISHED);
         assertEquals(
@@ -98,14 +100,14 @@ class NodeCheckCancellationTest {
 
     @Test
     void stoppedConnectionTestRestoresStatusAndCanRestart() throws Exception {
-        workbench.hosts.onConnect = this::blockUntilInterrupted;
+        adapters.hosts.onConnect = this::blockUntilInterrupted;
         nodes.testConnection();
         await(started);
         assertEquals(NodeConnectionStatus.State.TESTING, state());
         nodes.toggleConnectionTest();
         assertEquals(NodeConnectionStatus.State.UNTESTED, state());
         assertTrue(interrupted.await(10, TimeUnit.SECONDS));
-        workbench.hosts.onConnect = () -> null;
+        adapters.hosts.onConnect = () -> null;
         nodes.toggleConnectionTest();
         while (state() == NodeConnectionStatus.State.TESTING) {
             runNextUiTask();
@@ -115,7 +117,7 @@ class NodeCheckCancellationTest {
 
     @Test
     void leavingPageStopsRunningChecks() throws Exception {
-        workbench.preflight = spec -> blockUntilInterrupted();
+        adapters.preflight = spec -> blockUntilInterrupted();
         nodes.runPreflight(() -> {});
         await(started);
         nodes.onLeave();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraft.Ssh;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
@@ -25,8 +26,9 @@ import dev.hearth.ui.draft.FieldModel;
 import dev.hearth.ui.page.nodes.preflight.PreflightViewModel;
 import dev.hearth.ui.page.nodes.ssh.NodeConnectionStatus;
 import dev.hearth.ui.page.nodes.ssh.SshKeyFileCheck;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
+import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,14 +45,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodesViewModelIT {
     private static final String ADDRESS = "192.168.1.12";
 
-    private final FakeWorkbench workbench = new FakeWorkbench();
-    private final DraftModel draft = new DraftModel(workbench::check, ClusterDraft.empty());
-    private final NodesViewModel nodes = new NodesViewModel(new PageContext(
-            workbench, draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
+    private final FakeAdapters adapters = new FakeAdapters();
+    private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
+    private final NodesViewModel nodes = new ViewModelFactory(adapters)
+            .nodes(new PageContext(
+                    draft, Texts.forLocale(Locale.ENGLISH), Runnable::run, Runnable::run, () -> UiSamples.NOW));
 
     @BeforeEach
     void open() {
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", ADDRESS, "192.168.1.13"));
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", ADDRESS, "192.168.1.13"));
         draft.set(UiSamples.draft().withSsh(new Ssh("admin", "", "", "", "password", "")));
         nodes.onEnter();
         nodes.select(1);
@@ -105,14 +108,14 @@ class NodesViewModelIT {
 
     @Test
     void undoDoesNotRestoreNodeRemovedFromCluster() throws Exception {
-        Autosave autosave = new Autosave(workbench, draft, Runnable::run, (wait, task) -> () -> {}, problem -> {});
+        Autosave autosave = new Autosave(adapters, draft, Runnable::run, (wait, task) -> () -> {}, problem -> {});
         autosave.open(draft.get(), Optional.of(draft.get()));
-        workbench.save(draft.get());
+        adapters.save(draft.get());
         nodes.select(2);
         nodes.setOverriding(true);
         nodes.field("nodes.ssh.sudo-password").textProperty().set("raspberry");
         nodes.select(1);
-        workbench.save(draft.get().withoutNode("node1"));
+        adapters.save(draft.get().withoutNode("node1"));
         assertTrue(draft.syncWithStore());
         ClusterDraft reloaded = draft.get();
         nodes.history().undo();
@@ -128,7 +131,7 @@ class NodesViewModelIT {
     void nextDuringChecksAdvancesOnSuccess() {
         List<String> navigations = new ArrayList<>();
         nodes.onReady(() -> navigations.add("next"));
-        workbench.preflight = spec -> {
+        adapters.preflight = spec -> {
             assertFalse(nodes.onPrimaryAction());
             assertFalse(nodes.onPrimaryAction());
             return UiSamples.passingReport();
@@ -136,7 +139,7 @@ class NodesViewModelIT {
         nodes.runPreflight(() -> {});
         assertEquals(List.of("next"), navigations);
         draft.edit(current -> current.withName("other"));
-        workbench.preflight = spec -> {
+        adapters.preflight = spec -> {
             assertFalse(nodes.onPrimaryAction());
             return UiSamples.reportWithFindings();
         };
@@ -168,7 +171,7 @@ class NodesViewModelIT {
         nodes.setOverriding(false);
         assertEquals(Ssh.empty(), draft.get().nodes().get(1).ssh());
         nodes.testConnection();
-        assertFalse(workbench.secrets.containsValue(Secret.of("canary-own")));
+        assertFalse(adapters.secrets.containsValue(Secret.of("canary-own")));
         nodes.setOverriding(true);
         assertEquals("pi", draft.get().nodes().get(1).ssh().user());
         assertEquals(
@@ -185,17 +188,17 @@ class NodesViewModelIT {
         nodes.setOverriding(true);
         nodes.field("nodes.ssh.sudo-password").textProperty().set("canary-two");
         nodes.onLeave();
-        assertEquals(Secret.of("canary-all"), workbench.secrets.get(SecretRef.sudoPassword("node1")));
-        assertEquals(Secret.of("canary-two"), workbench.secrets.get(SecretRef.sudoPassword("node2")));
+        assertEquals(Secret.of("canary-all"), adapters.secrets.get(SecretRef.sudoPassword("node1")));
+        assertEquals(Secret.of("canary-two"), adapters.secrets.get(SecretRef.sudoPassword("node2")));
         assertFalse(draft.get().toString().contains("canary"));
         nodes.select(0);
         nodes.remove();
         nodes.onLeave();
-        assertEquals(Optional.empty(), workbench.find(SecretRef.sudoPassword("node1")));
-        assertEquals(Secret.of("canary-two"), workbench.secrets.get(SecretRef.sudoPassword("node2")));
+        assertEquals(Optional.empty(), adapters.find(SecretRef.sudoPassword("node1")));
+        assertEquals(Secret.of("canary-two"), adapters.secrets.get(SecretRef.sudoPassword("node2")));
         nodes.field("ssh.sudo-password").textProperty().set("");
         nodes.onLeave();
-        assertEquals(Optional.empty(), workbench.find(SecretRef.sudoPassword("node3")));
+        assertEquals(Optional.empty(), adapters.find(SecretRef.sudoPassword("node3")));
     }
 
     @Test
@@ -206,7 +209,7 @@ class NodesViewModelIT {
         draft.set(UiSamples.draft().withName("other"));
         nodes.onEnter();
         nodes.testConnection();
-        assertEquals(Map.of(), workbench.secrets);
+        assertEquals(Map.of(), adapters.secrets);
         assertEquals("", nodes.field("ssh.sudo-password").textProperty().get());
     }
 
@@ -231,7 +234,7 @@ class NodesViewModelIT {
         "SSH_JUMP_REFUSED, ssh.jump",
     })
     void reportsSshFailureAtRelevantField(ProblemCode code, String key) {
-        workbench.hosts.problems.put(
+        adapters.hosts.problems.put(
                 ADDRESS, Problem.blocking(code, Map.of("host", ADDRESS, "port", "22", "path", "/k", "user", "admin")));
         ClusterDraft before = draft.get();
         nodes.testConnection();
@@ -245,7 +248,7 @@ class NodesViewModelIT {
 
     @Test
     void reportsSshFailureAtOverrideField() {
-        workbench.hosts.problems.put(ADDRESS, Problem.blocking(ProblemCode.SSH_AUTH_FAILED, Map.of("host", ADDRESS)));
+        adapters.hosts.problems.put(ADDRESS, Problem.blocking(ProblemCode.SSH_AUTH_FAILED, Map.of("host", ADDRESS)));
         nodes.setOverriding(true);
         nodes.field("nodes.ssh.login").textProperty().set("password");
         nodes.field("nodes.ssh.password").textProperty().set("wrong");
@@ -261,8 +264,8 @@ class NodesViewModelIT {
 
     @Test
     void connectsAfterChangedHostKeyIsConfirmed() {
-        workbench.hosts.pinned.add(ADDRESS);
-        workbench.hosts.changed.add(ADDRESS);
+        adapters.hosts.pinned.add(ADDRESS);
+        adapters.hosts.changed.add(ADDRESS);
         nodes.testConnection();
         nodes.hostKeyCheck().promptProperty().get().orElseThrow().answer().accept(false);
         assertEquals(
@@ -286,11 +289,11 @@ class NodesViewModelIT {
                 List.of("10.0.0.1"),
                 question.keys().stream().map(key -> key.access().host()).toList());
         question.answer().accept(true);
-        assertTrue(workbench.hosts.pinned.contains("10.0.0.1"));
+        assertTrue(adapters.hosts.pinned.contains("10.0.0.1"));
         assertEquals(
                 NodeConnectionStatus.State.CONNECTED,
                 nodes.connections().statusOf(draft.get().nodes().get(1)).state());
-        workbench.hosts.problems.put(
+        adapters.hosts.problems.put(
                 ADDRESS, Problem.blocking(ProblemCode.SSH_UNREACHABLE, Map.of("host", "10.0.0.1", "port", "22")));
         nodes.testConnection();
         assertEquals(
@@ -305,7 +308,7 @@ class NodesViewModelIT {
             strings = {"missing", "denied", "folder", "empty", "public", "certificate", "token", "lock", "dsa", "format"
             })
     void checksKeyFileWhenFieldIsLeft(String defect) {
-        workbench.hosts.problems.put(
+        adapters.hosts.problems.put(
                 "/k", Problem.blocking(ProblemCode.SSH_KEY_UNREADABLE, Map.of("path", "/k", "code", defect)));
         nodes.field("ssh.key").textProperty().set("/k");
         assertEquals(Optional.empty(), nodes.field("ssh.key").problemProperty().get());
@@ -325,7 +328,7 @@ class NodesViewModelIT {
 
     @Test
     void detectsPassphraseProtectedKey() {
-        workbench.hosts.encryptedKeys.add("/locked");
+        adapters.hosts.encryptedKeys.add("/locked");
         nodes.field("ssh.key").textProperty().set("/locked");
         assertFalse(SshKeyFileCheck.isPassphraseProtected(
                 nodes.protectedKeysProperty().get(), "/locked"));
@@ -345,7 +348,7 @@ class NodesViewModelIT {
                 Problem.warning(ProblemCode.PREFLIGHT_VIP_TAKEN, Map.of("found", "x")),
                 List.of(),
                 List.of(Ipv4.of("192.168.1.200")));
-        workbench.preflight = spec -> new Preflight.Report(UiSamples.NOW, List.of(taken));
+        adapters.preflight = spec -> new Preflight.Report(UiSamples.NOW, List.of(taken));
         nodes.runPreflight(() -> {});
         assertEquals(List.of(taken), nodes.preflight().unresolvedFindings());
         draft.edit(current ->
@@ -358,7 +361,7 @@ class NodesViewModelIT {
 
     @Test
     void reportsFindingsAtRelevantFields() {
-        workbench.preflight = spec -> new Preflight.Report(
+        adapters.preflight = spec -> new Preflight.Report(
                 UiSamples.NOW,
                 List.of(
                         finding("ip.vip.free", "", ProblemCode.PREFLIGHT_VIP_TAKEN),
@@ -402,7 +405,7 @@ class NodesViewModelIT {
 
     @Test
     void invalidatesFindingsAfterRun() {
-        workbench.preflight = spec -> UiSamples.reportWithFindings();
+        adapters.preflight = spec -> UiSamples.reportWithFindings();
         nodes.runPreflight(() -> {});
         assertFalse(nodes.problems().getValue().isEmpty());
         draft.lastRunProperty().set(Optional.of(RunState.of(Plan.of(List.of(), true))));
@@ -410,7 +413,7 @@ class NodesViewModelIT {
         assertEquals(List.of(), nodes.problems().getValue());
         List<String> navigations = new ArrayList<>();
         nodes.onReady(() -> navigations.add("next"));
-        workbench.preflight = spec -> UiSamples.passingReport();
+        adapters.preflight = spec -> UiSamples.passingReport();
         assertFalse(nodes.onPrimaryAction());
         assertEquals(List.of("next"), navigations, "the nodes were looked at again");
     }

@@ -8,7 +8,7 @@ import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.ui.fx.Theme;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -26,16 +26,16 @@ class SshSettingsFormIT {
     /** There is no password field to focus while the plan specifies passwordless sudo. */
     @Test
     void focusesSudoChoiceWhenPasswordlessSudoNeedsPassword() {
-        FakeWorkbench workbench = new FakeWorkbench();
+        FakeAdapters adapters = new FakeAdapters();
         List.of("192.168.1.11", "192.168.1.12", "192.168.1.13").forEach(host -> {
-            workbench.hosts.pinned.add(host);
-            workbench.hosts.problems.put(
+            adapters.hosts.pinned.add(host);
+            adapters.hosts.problems.put(
                     host,
                     Problem.blocking(
                             ProblemCode.SUDO_PASSWORD_MISSING,
                             Map.of("host", host, "user", "admin", "code", "unasked")));
         });
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> {

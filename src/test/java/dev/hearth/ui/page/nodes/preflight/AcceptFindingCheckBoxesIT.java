@@ -12,7 +12,7 @@ import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -37,7 +37,7 @@ class AcceptFindingCheckBoxesIT {
     @Test
     void acceptsForAllNodesAndExpandsMixedSelection() {
         SessionFixture window =
-                Fx.get(() -> SessionFixture.create(createWorkbench()).withTheme(Theme.LIGHT));
+                Fx.get(() -> SessionFixture.create(createAdapters()).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> {
@@ -82,7 +82,7 @@ class AcceptFindingCheckBoxesIT {
     @Test
     void nextFocusesFirstBlockingFinding() {
         SessionFixture window =
-                Fx.get(() -> SessionFixture.create(createWorkbench()).withTheme(Theme.LIGHT));
+                Fx.get(() -> SessionFixture.create(createAdapters()).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> {
@@ -116,9 +116,9 @@ class AcceptFindingCheckBoxesIT {
         return Fx.get(() -> stage.getScene().getFocusOwner().getId());
     }
 
-    private static FakeWorkbench createWorkbench() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+    private static FakeAdapters createAdapters() {
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         List<Finding> findings = new ArrayList<>();
         for (String node : List.of("node1", "node2", "node3")) {
             findings.add(new Finding("ssh", node, Status.OK, "", null));
@@ -150,8 +150,8 @@ class AcceptFindingCheckBoxesIT {
                                                     "free",
                                                     "11 GiB"))));
         }
-        workbench.preflight = spec -> new Report(UiSamples.NOW, findings);
-        return workbench;
+        adapters.preflight = spec -> new Report(UiSamples.NOW, findings);
+        return adapters;
     }
 
     private static Set<String> accepted(SessionFixture window) {

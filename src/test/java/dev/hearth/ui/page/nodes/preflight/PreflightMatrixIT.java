@@ -15,7 +15,7 @@ import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -40,10 +40,10 @@ class PreflightMatrixIT {
 
     @Test
     void fitsFiveNodesInSmallestWindow() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        NODES.forEach(node -> workbench.hosts.pinned.add(host(node)));
-        workbench.preflight = spec -> report();
-        SessionFixture window = Fx.get(() -> SessionFixture.create(workbench).withTheme(Theme.LIGHT));
+        FakeAdapters adapters = new FakeAdapters();
+        NODES.forEach(node -> adapters.hosts.pinned.add(host(node)));
+        adapters.preflight = spec -> report();
+        SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(() ->
                 Screenshots.show(Theme.LIGHT, window.session.view(), AppFixture.SMALL_WIDTH, AppFixture.SMALL_HEIGHT));
         Fx.run(() -> {

@@ -13,7 +13,7 @@ import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
-import dev.hearth.ui.testing.FakeWorkbench;
+import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
@@ -39,7 +39,7 @@ class RemediationOfferRowsIT {
     @Test
     void togglesRemediationInEveryPlaceItAppears() {
         SessionFixture window =
-                Fx.get(() -> SessionFixture.create(createWorkbench()).withTheme(Theme.LIGHT));
+                Fx.get(() -> SessionFixture.create(createAdapters()).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
         Fx.run(() -> {
@@ -137,9 +137,9 @@ class RemediationOfferRowsIT {
                 .count());
     }
 
-    private static FakeWorkbench createWorkbench() {
-        FakeWorkbench workbench = new FakeWorkbench();
-        workbench.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+    private static FakeAdapters createAdapters() {
+        FakeAdapters adapters = new FakeAdapters();
+        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
         List<RemediationOffer> offers = List.of(new RemediationOffer(Remediation.OLD_VIP, "node2", List.of(LINE)));
         List<Finding> findings = new ArrayList<>();
         for (String node : List.of("node1", "node2", "node3")) {
@@ -183,8 +183,8 @@ class RemediationOfferRowsIT {
                                 ProblemCode.PREFLIGHT_VIP_TAKEN,
                                 Map.of("node", "", "found", "192.168.1.200 dc:a6:32:00:05:0c", "required", "-")))
                 .withOffers(offers));
-        workbench.preflight = spec -> new Report(UiSamples.NOW, findings);
-        return workbench;
+        adapters.preflight = spec -> new Report(UiSamples.NOW, findings);
+        return adapters;
     }
 
     private static boolean isBlocked(SessionFixture window) {

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.Preflight;
+import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.health.JoinPreflight;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Adds a node to an existing cluster. Each method takes the spec that already includes the new node. */
+public class AddNode {
+    private final ClusterPorts ports;
+    private final Preflight preflight;
+
+    public AddNode(ClusterPorts ports, Preflight preflight) {
+        this.ports = ports;
+        this.preflight = preflight;
+    }
+
+    /** Runs the preflight checks on the new machine and the join checks on the cluster. Read-only. */
+    public Preflight.Report inspect(ClusterSpec spec, NodeSpec node) throws InterruptedException {
+        Preflight.Report report = preflight.inspect(spec);
+        List<Preflight.Finding> findings = new ArrayList<>(report.findingsAbout(node.name()));
+        try {
+            findings.addAll(checkJoin(spec, node));
+        } catch (ProblemException e) {
+            findings.add(new Preflight.Finding("add.health", "", Preflight.Status.BLOCKING, "", e.problem()));
+        }
+        return report.withFindings(findings);
+    }
+
+    /** Checks whether the cluster would accept the node. Read-only. */
+    public List<Preflight.Finding> checkJoin(ClusterSpec spec, NodeSpec node)
+            throws ProblemException, InterruptedException {
+        return JoinPreflight.run(spec, node, ports.releases(spec).k3s(), ports.forSteps(spec), ports.now());
+    }
+
+    /**
+     * Returns the plan. The Git repository is contacted only once. If it is unreachable, a dry run immediately finds
+     * the steps that it blocks, and the node does not have to wait for them.
+     *
+     * @see AddNodeReview
+     */
+    public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+        ExternalServices services = ports.externalServices(spec);
+        PlatformSpec platform = spec.platform();
+        ExternalServices checkedServices = platform == null
+                ? services
+                : new ExternalServices(
+                        services.dnsTests(),
+                        FailFastGitRemotes.wrapIfUnreadable(
+                                services.git(),
+                                platform.git(),
+                                services.recoveryStorage().folder()),
+                        services.recoveryStorage());
+        return new BuildCluster(ports).plan(spec, checkedServices).withOperation(OperationType.GROWTH);
+    }
+}

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.ReleaseFile;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.port.DownloadEstimate;
+import dev.hearth.provision.BootstrapPlanFactory;
+import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.estimate.DownloadEstimator;
+import java.util.List;
+
+/** Builds a new cluster, or brings an existing one in line with its plan. */
+public class BuildCluster {
+    private final ClusterPorts ports;
+
+    public BuildCluster(ClusterPorts ports) {
+        this.ports = ports;
+    }
+
+    /** Loads the releases and creates the plan. Changes nothing. */
+    public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return plan(spec, ports.externalServices(spec));
+    }
+
+    PreparedPlan plan(ClusterSpec spec, ExternalServices services) throws ProblemException, InterruptedException {
+        Releases releases = ports.releasesForBuild(spec);
+        return ports.prepareInstall(
+                spec,
+                releases,
+                BootstrapPlanFactory.plan(spec, releases, ports.forSteps(spec), services),
+                OperationType.BUILD);
+    }
+
+    /**
+     * Estimates what a plan will download: the sizes and checksums of its files, the images that nodes pull, and the
+     * expected speed. Read-only. Values that cannot be determined are omitted.
+     *
+     * @param files the files that the plan needs, cached or not
+     */
+    public DownloadEstimate estimateDownloads(ClusterSpec spec, Releases releases, List<ReleaseFile> files)
+            throws ProblemException, InterruptedException {
+        return DownloadEstimator.estimate(spec, releases, files, ports.forSteps(spec));
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.provision.health.ClusterHealthCheck;
+
+/** Checks the health of a cluster through the Kubernetes API and network probes. Changes nothing in the cluster. */
+public class CheckHealth {
+    private final ClusterPorts ports;
+    private final ClusterStore clusters;
+
+    public CheckHealth(ClusterPorts ports, ClusterStore clusters) {
+        this.ports = ports;
+        this.clusters = clusters;
+    }
+
+    /** Returns the current health, for callers that also run a dry run, which reports the causes. */
+    public ClusterHealth check(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return ClusterHealthCheck.checkLeniently(spec, ports.forSteps(spec), ports.now());
+    }
+
+    /**
+     * Like {@link #check}, for callers that check nothing else. If a reachable cluster does not report its health, the
+     * cause is thrown as a problem.
+     */
+    public ClusterHealth checkStrictly(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return ClusterHealthCheck.check(spec, ports.forSteps(spec), ports.now());
+    }
+
+    /** Stores a result for the cluster list, which does not contact any machine. */
+    public void saveResult(String cluster, LastHealthCheck result) {
+        clusters.recordHealthCheck(cluster, result);
+    }
+}

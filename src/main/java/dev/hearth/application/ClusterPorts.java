@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.DownloadSources;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.port.KubernetesApi;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.cluster.K3sTokens;
+import dev.hearth.provision.context.ExternalServices;
+import dev.hearth.provision.context.RecoveryStorage;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.health.LocalKubeconfig;
+import dev.hearth.provision.health.NodeIdentityCheck;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.stream.Stream;
+
+/** Binds the adapters to one cluster, in the form that steps and plan factories take. For use cases only. */
+public final class ClusterPorts {
+    private static final int API_PORT = 6443;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+
+    private final Adapters adapters;
+
+    ClusterPorts(Adapters adapters) {
+        this.adapters = adapters;
+    }
+
+    Instant now() {
+        return adapters.clock().instant();
+    }
+
+    Path kubeconfig(String cluster) throws ProblemException {
+        return adapters.kubeconfig(cluster);
+    }
+
+    StepPorts forSteps(ClusterSpec spec) throws ProblemException {
+        return new StepPorts(
+                adapters.nodeAccess().hosts(),
+                adapters.apis(),
+                adapters.artifacts(spec.name()),
+                adapters.network(),
+                adapters.kubeconfigs(),
+                kubeconfig(spec.name()));
+    }
+
+    /** Like {@link #forSteps}, after verifying that the nodes of the plan belong to this cluster. */
+    StepPorts forVerifiedCluster(ClusterSpec spec) throws ProblemException, InterruptedException {
+        StepPorts ports = forSteps(spec);
+        NodeIdentityCheck.requireSameCluster(spec, ports);
+        return ports;
+    }
+
+    /** Returns the external services. The given spec, not the stored plan, tells where to look for the deploy key. */
+    ExternalServices externalServices(ClusterSpec spec) throws ProblemException {
+        FindDeployKey deployKeys = new FindDeployKey(this, adapters.clusters());
+        return new ExternalServices(
+                adapters.dnsCredentialTests(),
+                adapters.git((target, folder) -> deployKeys.inCluster(target, spec)),
+                recoveryStorage(spec));
+    }
+
+    RecoveryStorage recoveryStorage(ClusterSpec spec) throws ProblemException {
+        return new RecoveryStorage(
+                adapters.recoveryKits(),
+                adapters.secrets(),
+                adapters.clusters().folder(spec.name()),
+                adapters.verificationCache(),
+                adapters.sealingKeyBits());
+    }
+
+    /** Opens the API at the VIP. A missing kubeconfig is fetched from a server first. */
+    KubernetesApi openApi(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return adapters.apis()
+                .open(spec.addresses().vip().toString(), LocalKubeconfig.loadOrFetch(spec, forSteps(spec), now()));
+    }
+
+    /**
+     * Returns whether k3s is running on any server. The nodes of a new cluster refuse the connection immediately, so
+     * the user is not asked for their credentials.
+     */
+    boolean isApiPortOpen(ClusterSpec spec) throws InterruptedException {
+        for (Ipv4 address : Stream.concat(
+                        Stream.of(spec.addresses().vip()),
+                        spec.servers().stream().map(NodeSpec::address))
+                .toList()) {
+            if (adapters.network().probeTcp(address, API_PORT, CONNECT_TIMEOUT).state()
+                    == LocalNetwork.TcpProbeResult.State.OPEN) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the versions that the cluster has. */
+    Releases releases(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return adapters.artifacts(spec.name()).loadReleases(spec.sources());
+    }
+
+    /** Like {@link #releases}, but does not depend on the plan's mirror being reachable. */
+    Releases upstreamReleases(String cluster) throws ProblemException, InterruptedException {
+        return adapters.artifacts(cluster).loadReleases(DownloadSources.upstream());
+    }
+
+    Releases newestReleases(ClusterSpec spec, Releases current) throws ProblemException, InterruptedException {
+        return adapters.artifacts(spec.name()).newestReleases(spec.sources(), current);
+    }
+
+    /**
+     * Like {@link #releases}, but returns the versions bundled with this Hearth if no server has the cluster any more.
+     */
+    Releases releasesForBuild(ClusterSpec spec) throws ProblemException, InterruptedException {
+        Releases current = releases(spec);
+        Releases newest = newestReleases(spec, current);
+        return newest.equals(current) || isApiPortOpen(spec) || !isClusterAbsent(spec) ? current : newest;
+    }
+
+    /**
+     * Returns whether no server has the cluster. Returns false if a server cannot be queried, because it may have it.
+     */
+    private boolean isClusterAbsent(ClusterSpec spec) throws InterruptedException {
+        try {
+            StepPorts ports = forSteps(spec);
+            for (NodeSpec server : spec.servers()) {
+                if (K3sTokens.readAll(ports.shell(server)).isPresent()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (ProblemException e) {
+            return false;
+        }
+    }
+
+    void pinReleases(ClusterSpec spec, Releases releases) throws ProblemException {
+        adapters.artifacts(spec.name()).recordReleases(spec.sources(), releases);
+    }
+
+    /** Prepares a plan that installs software of the given versions. */
+    PreparedPlan prepareInstall(ClusterSpec spec, Releases releases, Plan plan, OperationType operation)
+            throws ProblemException, InterruptedException {
+        return new PreparedPlan(spec, releases, newestReleases(spec, releases), plan, operation);
+    }
+
+    /** Prepares a plan that downloads nothing. */
+    PreparedPlan prepareMaintenance(ClusterSpec spec, Plan plan, OperationType operation)
+            throws ProblemException, InterruptedException {
+        return new PreparedPlan(spec, upstreamReleases(spec.name()), plan).withOperation(operation);
+    }
+}

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.Severity;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.StepId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Steps that a node does not have to wait for: only the Git repository prevents probing them, and no node step depends
+ * on them. A later repair applies them.
+ *
+ * @param steps the steps that failed
+ * @param problems their distinct causes, none of which is blocking
+ */
+public record DeferredSteps(Set<StepId> steps, List<Problem> problems) {
+    public static final DeferredSteps NONE = new DeferredSteps(Set.of(), List.of());
+    private static final String GIT_CODE_PREFIX = "GIT_";
+    /** Problems that refer to the repository's SSH key when the step does not run on a node. */
+    private static final Set<ProblemCode> SSH_KEY_PROBLEMS = Set.of(
+            ProblemCode.SSH_KEY_UNREADABLE, ProblemCode.SSH_PASSPHRASE_MISSING, ProblemCode.SSH_PASSPHRASE_WRONG);
+
+    public DeferredSteps {
+        steps = Set.copyOf(steps);
+        problems = List.copyOf(problems);
+    }
+
+    /**
+     * Selects the steps that can be deferred.
+     *
+     * @param failed the steps that a dry run could not probe, with the causes
+     */
+    public static DeferredSteps of(Map<StepId, Problem> failed, Plan plan) {
+        List<StepId> steps = new ArrayList<>();
+        Set<Problem> problems = new LinkedHashSet<>();
+        failed.forEach((step, problem) -> {
+            boolean isRepositoryProblem =
+                    problem.code().name().startsWith(GIT_CODE_PREFIX) || SSH_KEY_PROBLEMS.contains(problem.code());
+            if (isRepositoryProblem
+                    && plan.withDependents(Set.of(step)).stream()
+                            .allMatch(dependant -> plan.ordinal(dependant)
+                                    .filter(ordinal -> plan.info(ordinal).node() != null)
+                                    .isEmpty())) {
+                steps.add(step);
+                problems.add(new Problem(
+                        problem.code(),
+                        Severity.SHOULD_FIX,
+                        problem.field(),
+                        problem.args(),
+                        problem.detail(),
+                        problem.retry()));
+            }
+        });
+        return new DeferredSteps(Set.copyOf(steps), List.copyOf(problems));
+    }
+}

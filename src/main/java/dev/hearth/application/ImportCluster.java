@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.domain.cluster.AdoptionResult;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.port.KubeconfigStore;
+import dev.hearth.port.KubernetesApiFactory;
+import dev.hearth.port.LocalNetwork;
+import dev.hearth.port.RemoteHosts;
+import dev.hearth.provision.adoption.ClusterDiscovery;
+import dev.hearth.provision.adoption.ServerDiscovery;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Generates a plan from an existing cluster that Hearth did not create. Read-only. */
+public class ImportCluster {
+    private final ClusterPorts ports;
+    private final RemoteHosts hosts;
+    private final KubernetesApiFactory apis;
+    private final LocalNetwork network;
+    private final KubeconfigStore kubeconfigs;
+
+    public ImportCluster(
+            ClusterPorts ports,
+            RemoteHosts hosts,
+            KubernetesApiFactory apis,
+            LocalNetwork network,
+            KubeconfigStore kubeconfigs) {
+        this.ports = ports;
+        this.hosts = hosts;
+        this.apis = apis;
+        this.network = network;
+        this.kubeconfigs = kubeconfigs;
+    }
+
+    /**
+     * Lists the servers of the cluster that a kubeconfig points to, ready ones first.
+     *
+     * @throws ProblemException ADOPT_KUBECONFIG, KUBECONFIG_UNREADABLE if the file does not exist, or the reason why
+     *     the API server is unreachable
+     */
+    public List<ClusterDraft.Node> findServers(Path kubeconfig) throws ProblemException, InterruptedException {
+        return new ServerDiscovery(apis, network).findServers(kubeconfig.toString(), kubeconfigs.load(kubeconfig));
+    }
+
+    /**
+     * Inspects the cluster and returns its plan.
+     *
+     * @param seed the cluster name, the SSH login, and one of its servers as the only node
+     */
+    public AdoptionResult discover(ClusterDraft seed) throws ProblemException, InterruptedException {
+        Releases releases = ports.upstreamReleases(seed.name().strip());
+        return ClusterDiscovery.discover(seed, ClusterDraftValidator.parseEntryNode(seed), releases.k3s(), hosts, apis);
+    }
+}

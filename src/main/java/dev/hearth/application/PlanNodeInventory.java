@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.PlanFileStore;
+import dev.hearth.provision.removal.NodeInventory;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The node lists of a cluster's stored plan and of the user's plan file.
+ *
+ * @param file the user's plan file, or empty if there is none
+ */
+record PlanNodeInventory(PlanFileStore planFiles, ClusterStore clusters, Optional<Path> file, String cluster)
+        implements NodeInventory {
+    @Override
+    public String location() {
+        return file.map(Path::toString).orElse(cluster);
+    }
+
+    @Override
+    public boolean containsNode(String node) throws ProblemException {
+        Optional<ClusterDraft> stored = loadStoredPlan();
+        return (file.isPresent() && hasNode(planFiles.read(file.get()).draft(), node))
+                || (stored.isPresent() && hasNode(stored.get(), node));
+    }
+
+    @Override
+    public boolean removeNode(String node) throws ProblemException {
+        boolean editedInPlace = file.isEmpty()
+                || planFiles.writeNodes(
+                        file.get(),
+                        planFiles.read(file.get()).draft().withoutNode(node).nodes());
+        Optional<ClusterDraft> stored = loadStoredPlan();
+        if (stored.isPresent()) {
+            clusters.save(stored.get().withoutNode(node));
+        }
+        return editedInPlace;
+    }
+
+    private static boolean hasNode(ClusterDraft draft, String node) {
+        return draft.nodes().stream().anyMatch(each -> each.name().strip().equals(node));
+    }
+
+    private Optional<ClusterDraft> loadStoredPlan() throws ProblemException {
+        try {
+            return Optional.of(clusters.load(cluster));
+        } catch (ProblemException e) {
+            if (e.problem().code() == ProblemCode.STORE_MISSING) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+}

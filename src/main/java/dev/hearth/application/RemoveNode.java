@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.AcceptedRisks;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.LocalVolume;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.PlanFileStore;
+import dev.hearth.provision.removal.NodeRemoval;
+import dev.hearth.provision.removal.RemovalPlanFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Removes a node from a cluster and from its plan. */
+public class RemoveNode {
+    private final ClusterPorts ports;
+    private final PlanFileStore planFiles;
+    private final ClusterStore clusters;
+
+    public RemoveNode(ClusterPorts ports, PlanFileStore planFiles, ClusterStore clusters) {
+        this.ports = ports;
+        this.planFiles = planFiles;
+        this.clusters = clusters;
+    }
+
+    /** Returns the reason why the plan rules out removing this node, if any. */
+    public Optional<Problem> findBlocker(ClusterSpec spec, String node) {
+        return OperationPreconditions.checkNodeRemoval(spec, node);
+    }
+
+    /** Returns the blocking problems that the plan would have without this node. */
+    public List<Problem> validateRemainingPlan(ClusterDraft draft, String node) {
+        return ClusterDraftValidator.validate(draft.withoutNode(node)).problems().stream()
+                .filter(Problem::isBlocking)
+                .toList();
+    }
+
+    /** Returns the volumes that exist only on this node and would be lost with it. Read-only. */
+    public List<LocalVolume> localVolumes(ClusterSpec spec, NodeSpec node)
+            throws ProblemException, InterruptedException {
+        return RemovalPlanFactory.findLocalVolumes(spec, node, ports.forSteps(spec), ports.now());
+    }
+
+    /**
+     * Plans the removal.
+     *
+     * @param spec a specification that contains the node and at least one other server
+     * @param acceptedRisks the losses that the user has accepted; a removal that would lose more is refused
+     * @param planFile a plan file to remove the node from at the end, in addition to the locally stored plan
+     */
+    public PreparedPlan plan(ClusterSpec spec, NodeSpec node, AcceptedRisks acceptedRisks, Optional<Path> planFile)
+            throws ProblemException, InterruptedException {
+        NodeRemoval removal =
+                new NodeRemoval(node, acceptedRisks, new PlanNodeInventory(planFiles, clusters, planFile, spec.name()));
+        return ports.prepareMaintenance(
+                spec,
+                RemovalPlanFactory.removeNodePlan(spec, removal, ports.forVerifiedCluster(spec)),
+                OperationType.REMOVAL);
+    }
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.provision.failover.FailoverPlanFactory;
+import java.util.Optional;
+
+/** Moves the VIP to another server and measures how long the API server is unreachable. */
+public class TestFailover {
+    private final ClusterPorts ports;
+
+    public TestFailover(ClusterPorts ports) {
+        this.ports = ports;
+    }
+
+    /** Returns the reason why the plan rules out a failover test, if any. */
+    public Optional<Problem> findBlocker(ClusterSpec spec) {
+        return OperationPreconditions.checkFailoverTest(spec);
+    }
+
+    public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return ports.prepareMaintenance(
+                spec, FailoverPlanFactory.plan(spec, ports.forVerifiedCluster(spec)), OperationType.DRILL);
+    }
+}

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.KubeconfigStore;
+import dev.hearth.provision.context.StepPorts;
+import dev.hearth.provision.removal.RemovalPlanFactory;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Removes k3s, and everything that Hearth wrote, from all nodes. */
+public class UninstallCluster {
+    private final ClusterPorts ports;
+    private final ClusterStore clusters;
+    private final KubeconfigStore kubeconfigs;
+
+    public UninstallCluster(ClusterPorts ports, ClusterStore clusters, KubeconfigStore kubeconfigs) {
+        this.ports = ports;
+        this.clusters = clusters;
+        this.kubeconfigs = kubeconfigs;
+    }
+
+    /** Returns the reason why the plan rules out an uninstall, if any. */
+    public Optional<Problem> findBlocker(ClusterSpec spec) {
+        return OperationPreconditions.checkClusterWideChange(spec);
+    }
+
+    /**
+     * Returns the user's default kubeconfig if it has a context for this cluster. That file belongs to the user, so the
+     * uninstall does not remove the context from it.
+     */
+    public Optional<Path> findMergedKubeconfig(String cluster) throws ProblemException {
+        return kubeconfigs.isMergedIntoDefault(ports.kubeconfig(cluster), cluster)
+                ? Optional.of(kubeconfigs.defaultFile())
+                : Optional.empty();
+    }
+
+    public PreparedPlan plan(ClusterSpec spec) throws ProblemException, InterruptedException {
+        StepPorts stepPorts = ports.forVerifiedCluster(spec);
+        Preconditions.requireNone(findBlocker(spec));
+        WorkstationClusterState localState =
+                new WorkstationClusterState(clusters, kubeconfigs, ports.kubeconfig(spec.name()), spec.name());
+        return ports.prepareMaintenance(
+                spec, RemovalPlanFactory.uninstallPlan(spec, localState, stepPorts), OperationType.UNINSTALL);
+    }
+}

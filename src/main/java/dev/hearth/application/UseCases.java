@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application;
+
+import dev.hearth.application.run.DurationHistory;
+import dev.hearth.application.run.RunPlan;
+import dev.hearth.port.GitRemoteFactory;
+
+/** Wires each use case to the adapters that it needs. Use cases hold no state, so creating one is cheap. */
+public class UseCases {
+    private final Adapters adapters;
+    protected final ClusterPorts ports;
+
+    public UseCases(Adapters adapters) {
+        this.adapters = adapters;
+        this.ports = new ClusterPorts(adapters);
+    }
+
+    public BuildCluster buildCluster() {
+        return new BuildCluster(ports);
+    }
+
+    public ExportScript exportScript() {
+        return new ExportScript(ports);
+    }
+
+    public ImportCluster importCluster() {
+        return new ImportCluster(ports, adapters.hosts(), adapters.apis(), adapters.network(), adapters.kubeconfigs());
+    }
+
+    public AccessCluster accessCluster() {
+        return new AccessCluster(ports, adapters.clusters(), adapters.kubeconfigs());
+    }
+
+    public CheckHealth checkHealth() {
+        return new CheckHealth(ports, adapters.clusters());
+    }
+
+    public WatchNodes watchNodes() {
+        return new WatchNodes(ports);
+    }
+
+    public AddNode addNode() {
+        return new AddNode(ports, adapters.preflight());
+    }
+
+    public RemoveNode removeNode() {
+        return new RemoveNode(ports, adapters.planFiles(), adapters.clusters());
+    }
+
+    public RepairCluster repairCluster() {
+        return new RepairCluster(ports);
+    }
+
+    public RotateSealingKey rotateSealingKey() {
+        return new RotateSealingKey(ports);
+    }
+
+    public UpgradeCluster upgradeCluster() {
+        return new UpgradeCluster(ports);
+    }
+
+    public UninstallCluster uninstallCluster() {
+        return new UninstallCluster(ports, adapters.clusters(), adapters.kubeconfigs());
+    }
+
+    public TestFailover testFailover() {
+        return new TestFailover(ports);
+    }
+
+    public ManageSnapshots manageSnapshots() {
+        return new ManageSnapshots(ports);
+    }
+
+    public CheckRecoveryKit checkRecoveryKit() {
+        return new CheckRecoveryKit(ports, adapters.recoveryKits(), adapters.secrets(), adapters.clusters());
+    }
+
+    public IncreaseReplicas increaseReplicas() {
+        return new IncreaseReplicas(ports, adapters.clusters());
+    }
+
+    public FindDeployKey findDeployKey() {
+        return new FindDeployKey(ports, adapters.clusters());
+    }
+
+    public ReplanOperation replanOperation() {
+        return new ReplanOperation(buildCluster(), repairCluster(), rotateSealingKey(), upgradeCluster());
+    }
+
+    public RunPlan runPlan() {
+        return new RunPlan(
+                adapters.engineClock(),
+                adapters.nodeAccess(),
+                adapters.journals(),
+                adapters.clusters(),
+                ports::pinReleases);
+    }
+
+    public DurationHistory durationHistory() {
+        return new DurationHistory(adapters.journals(), adapters.clusters());
+    }
+
+    /** Returns Git access outside a run, where the stored plan tells which cluster may have the deploy key. */
+    public GitRemoteFactory gitRemotes() {
+        return adapters.git(findDeployKey()::inStoredCluster);
+    }
+}

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application.practice;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.domain.problem.Problem;
+import java.util.Optional;
+
+/** A simulated fault that lasts as long as it is enabled. Its methods are thread-safe and fast. */
+public interface InjectableFault {
+    /** Returns the kebab-case id. The text key is {@code mishap.<id>}. */
+    String id();
+
+    boolean isEnabled();
+
+    /**
+     * Enables or disables the fault.
+     *
+     * @param plan the draft that the fault applies to
+     */
+    void setEnabled(boolean enabled, ClusterDraft plan);
+
+    /** Returns whether the fault still affects the draft. Choosing another IP address, for example, can avoid it. */
+    default boolean affects(ClusterDraft plan) {
+        return true;
+    }
+
+    /** Returns whether the fault can be enabled now. Some faults need an existing cluster. */
+    default boolean isAvailable() {
+        return true;
+    }
+
+    /** Returns whether this fault may be the cause of a problem that appeared after it was enabled. */
+    default boolean mayHaveCaused(Problem problem) {
+        return true;
+    }
+
+    /** Returns a field of the page on which the fault shows up, or empty if the normal flow reaches it anyway. */
+    default Optional<FieldPath> relatedField() {
+        return Optional.empty();
+    }
+
+    /** Returns the draft with all settings needed to trigger the fault. */
+    default ClusterDraft prepareDraft(ClusterDraft draft) {
+        return draft;
+    }
+}

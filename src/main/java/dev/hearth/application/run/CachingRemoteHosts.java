@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application.run;
+
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.execution.WriteLock;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.node.CommandBatch;
+import dev.hearth.port.CommandResult;
+import dev.hearth.port.RemoteCommand;
+import dev.hearth.port.RemoteHost;
+import dev.hearth.port.RemoteHosts;
+import dev.hearth.port.SshHostKey;
+import dev.hearth.port.TransferListener;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the results of remote commands while runs are only probing, because about half of the queries that steps send
+ * to a node are duplicates.
+ *
+ * <p>Every run starts in this read-only phase. From a run's first change until its end, every query of this process
+ * goes to the node.
+ */
+final class CachingRemoteHosts implements RemoteHosts {
+    /** How long a result is cached. The limit lets a probe that polls see a change. */
+    private static final Duration CACHE_TTL = Duration.ofSeconds(10);
+
+    private final RemoteHosts hosts;
+    private final AtomicInteger activeRuns = new AtomicInteger();
+    private final AtomicInteger writingRuns = new AtomicInteger();
+    private final Map<CacheKey, CacheEntry> cache = new ConcurrentHashMap<>();
+    private final Map<SshAccess, List<RemoteCommand>> expectedCommands = new ConcurrentHashMap<>();
+
+    private record CacheKey(SshAccess access, RemoteCommand command) {}
+
+    private static final class CacheEntry {
+        private final ReentrantLock lock = new ReentrantLock();
+        private @Nullable CommandResult result;
+        private long cachedAtNanos;
+
+        /** Returns the cached result, or null if the command must be run. */
+        private @Nullable CommandResult getIfValid() {
+            return System.nanoTime() - cachedAtNanos > CACHE_TTL.toNanos() ? null : result;
+        }
+
+        private void store(CommandResult newResult) {
+            result = newResult;
+            cachedAtNanos = System.nanoTime();
+        }
+    }
+
+    private record CachingHost(RemoteHost host, CachingRemoteHosts owner) implements RemoteHost {
+        @Override
+        public SshAccess access() {
+            return host.access();
+        }
+
+        @Override
+        public CommandResult run(RemoteCommand command) throws ProblemException, InterruptedException {
+            return owner.run(host, command);
+        }
+
+        @Override
+        public void prefetch(List<RemoteCommand> commands) {
+            owner.expectedCommands.put(access(), commands);
+        }
+
+        @Override
+        public void upload(Path source, String target, String mode, String sha256, TransferListener transfer)
+                throws ProblemException, InterruptedException {
+            host.upload(source, target, mode, sha256, transfer);
+        }
+    }
+
+    CachingRemoteHosts(RemoteHosts hosts) {
+        this.hosts = hosts;
+    }
+
+    /**
+     * Registers a new run. The cache is cleared at its start and again at its end, because results include a kubeconfig
+     * and tokens.
+     */
+    RunScope beginRun() {
+        activeRuns.incrementAndGet();
+        clearCache();
+        return new RunScope();
+    }
+
+    /**
+     * Tracks one run, which is read-only until its first step applies a change. It must receive the run's final event.
+     */
+    final class RunScope implements Consumer<JournalEntry> {
+        private boolean writing;
+        private boolean ended;
+
+        /**
+         * Wraps the write lock so that acquiring it disables the cache. The lock is more reliable than an event: no
+         * step applies a change without it, whereas a listener that throws receives no further events.
+         */
+        WriteLock cacheUntilAcquired(WriteLock writeLock) {
+            return () -> {
+                beginWriting();
+                writeLock.acquire();
+            };
+        }
+
+        private synchronized void beginWriting() {
+            if (!writing && !ended) {
+                writing = true;
+                writingRuns.incrementAndGet();
+                clearCache();
+            }
+        }
+
+        @Override
+        public synchronized void accept(JournalEntry entry) {
+            if (entry.event() instanceof RunEvent.RunEnded) {
+                ended = true;
+                activeRuns.decrementAndGet();
+                clearCache();
+                writingRuns.addAndGet(writing ? -1 : 0);
+            }
+        }
+    }
+
+    private void clearCache() {
+        cache.clear();
+        expectedCommands.clear();
+    }
+
+    private CommandResult run(RemoteHost host, RemoteCommand command) throws ProblemException, InterruptedException {
+        if (activeRuns.get() == 0 || writingRuns.get() > 0 || command.input() != null) {
+            return host.run(command);
+        }
+        CacheEntry cacheEntry = entryFor(host, command);
+        cacheEntry.lock.lockInterruptibly();
+        try {
+            CommandResult cached = cacheEntry.getIfValid();
+            if (cached == null) {
+                List<RemoteCommand> upcoming = expectedCommands.remove(host.access());
+                cached =
+                        upcoming != null && command.runAsRoot() ? runBatch(host, command, upcoming) : host.run(command);
+                cacheEntry.store(cached);
+            }
+            return cached;
+        } finally {
+            cacheEntry.lock.unlock();
+        }
+    }
+
+    private CacheEntry entryFor(RemoteHost host, RemoteCommand command) {
+        return cache.computeIfAbsent(new CacheKey(host.access(), command), key -> new CacheEntry());
+    }
+
+    /**
+     * Runs a command in one batch with others and caches their results.
+     *
+     * @param upcoming the commands to include, except those that are already in progress
+     */
+    private CommandResult runBatch(RemoteHost host, RemoteCommand command, List<RemoteCommand> upcoming)
+            throws ProblemException, InterruptedException {
+        List<RemoteCommand> commands = new ArrayList<>(List.of(command));
+        List<CacheEntry> lockedEntries = new ArrayList<>();
+        try {
+            for (RemoteCommand other : upcoming) {
+                CacheEntry cacheEntry = entryFor(host, other);
+                if (!cacheEntry.lock.isHeldByCurrentThread() && cacheEntry.lock.tryLock()) {
+                    lockedEntries.add(cacheEntry);
+                    commands.add(other);
+                }
+            }
+            CommandBatch batch = CommandBatch.of(commands);
+            List<CommandResult> results = batch.splitResults(host.run(batch.toCommand()));
+            for (int i = 1; i < results.size(); i++) {
+                lockedEntries.get(i - 1).store(results.get(i));
+            }
+            return results.isEmpty() ? host.run(command) : results.getFirst();
+        } finally {
+            lockedEntries.forEach(cacheEntry -> cacheEntry.lock.unlock());
+        }
+    }
+
+    @Override
+    public RemoteHost connect(SshAccess access) throws ProblemException, InterruptedException {
+        return new CachingHost(hosts.connect(access), this);
+    }
+
+    @Override
+    public boolean isPassphraseProtected(SshAccess.Login.KeyFile key) throws ProblemException {
+        return hosts.isPassphraseProtected(key);
+    }
+
+    @Override
+    public Optional<Problem> checkKeyPermissions(SshAccess.Login.KeyFile key) {
+        return hosts.checkKeyPermissions(key);
+    }
+
+    @Override
+    public SshHostKey fetchHostKey(SshAccess access) throws ProblemException, InterruptedException {
+        return hosts.fetchHostKey(access);
+    }
+
+    @Override
+    public void pin(SshAccess access, SshHostKey key) throws ProblemException {
+        hosts.pin(access, key);
+    }
+
+    @Override
+    public List<String> knownHostsLines(SshAccess access) throws ProblemException {
+        return hosts.knownHostsLines(access);
+    }
+
+    @Override
+    public boolean isConnected(SshAccess access) {
+        return hosts.isConnected(access);
+    }
+
+    @Override
+    public void close() {
+        hosts.close();
+    }
+}

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application.run;
+
+import dev.hearth.engine.state.RunEvent;
+import java.util.Locale;
+
+/** The purpose of a run. */
+public enum OperationType {
+    BUILD,
+    /** Runs the build plan against an existing cluster. */
+    REPAIR,
+    /** Runs the plan with one additional node. */
+    GROWTH,
+    REMOVAL,
+    UNINSTALL,
+    DRILL,
+    KIT_CHECK,
+    /** A repair that also rotates the sealing key. */
+    SEALING_KEY,
+    SNAPSHOT,
+    RESTORE,
+    UPGRADE;
+
+    /** Returns whether a successful run means that the cluster matches its plan. */
+    public boolean appliesClusterPlan() {
+        return this == BUILD || this == REPAIR || this == GROWTH || this == SEALING_KEY;
+    }
+
+    /** Returns the run mode. A read-only run may overlap with any other run, on this or another computer. */
+    public RunEvent.Mode mode() {
+        return this == KIT_CHECK ? RunEvent.Mode.DRY_RUN : RunEvent.Mode.APPLY;
+    }
+
+    /** Returns the id used in text keys ({@code run.errand.<id>}). */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application.run;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.release.AvailableUpgrade;
+import dev.hearth.domain.release.Releases;
+import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.plan.StepId;
+import dev.hearth.engine.plan.StepInfo;
+import dev.hearth.port.FailureDiagnostics;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A plan that is ready to run.
+ *
+ * @param releases the versions that the cluster has
+ * @param newest the upgrade target; equal to the current versions if this Hearth has nothing newer
+ * @param operation the purpose of the run
+ */
+public record PreparedPlan(ClusterSpec spec, Releases releases, Releases newest, Plan plan, OperationType operation) {
+    public PreparedPlan(ClusterSpec spec, Releases releases, Plan plan) {
+        this(spec, releases, releases, plan, OperationType.BUILD);
+    }
+
+    /** Returns the same plan for another operation. */
+    public PreparedPlan withOperation(OperationType other) {
+        return new PreparedPlan(spec, releases, newest, plan, other);
+    }
+
+    /** Returns a copy that uses another plan with the same steps. */
+    public PreparedPlan withPlan(Plan other) {
+        return new PreparedPlan(spec, releases, newest, other, operation);
+    }
+
+    /** Returns a copy without the given steps and their dependants. */
+    public PreparedPlan without(Set<StepId> steps) {
+        return steps.isEmpty() ? this : withPlan(plan.withoutSteps(steps));
+    }
+
+    /** Returns the newer versions that this Hearth offers. */
+    public AvailableUpgrade upgrade() {
+        return new AvailableUpgrade(releases, newest, spec.platform() != null);
+    }
+
+    /**
+     * Returns the versions to record for the cluster after a successful run. A cluster with nodes that Hearth did not
+     * set up cannot be upgraded, so nothing is recorded and each Hearth uses its own versions.
+     */
+    public Optional<Releases> releasesToPin() {
+        if (operation == OperationType.UPGRADE) {
+            return Optional.of(newest);
+        }
+        return appliesClusterPlan()
+                        && OperationPreconditions.checkClusterWideChange(spec).isEmpty()
+                ? Optional.of(releases)
+                : Optional.empty();
+    }
+
+    /** Returns whether a successful run means that the cluster matches its plan. */
+    public boolean appliesClusterPlan() {
+        return operation.appliesClusterPlan();
+    }
+
+    /** Describes a failed step for diagnosis. */
+    public FailureDiagnostics.Failure failure(int step, Problem problem) {
+        StepInfo info = plan.info(step);
+        return new FailureDiagnostics.Failure(
+                problem, info.component(), Optional.ofNullable(info.node()).orElse(""));
+    }
+}

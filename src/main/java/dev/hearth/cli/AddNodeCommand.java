@@ -1,0 +1,158 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.AddNode;
+import dev.hearth.application.AddNodeReview;
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.DeferredSteps;
+import dev.hearth.application.IncreaseReplicas;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.platform.ReplicaIncrease;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.PlannedChange;
+import dev.hearth.engine.state.RunEvent;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hearth add-node}: checks a new machine, shows the changes and joins it to the cluster. */
+@Command(
+        name = "add-node",
+        mixinStandardHelpOptions = true,
+        description = "Add a node to the plan file, show the changes, and join it to the cluster.")
+final class AddNodeCommand extends Subcommand {
+    @Mixin
+    PlanOptions input = new PlanOptions();
+
+    @Mixin
+    NewNodeOptions node = new NewNodeOptions();
+
+    @Mixin
+    ChangeOptions changes = new ChangeOptions();
+
+    @Option(
+            names = "--accept-firewall-rules",
+            description = "Allow Hearth to add firewall rules for the new node on the existing nodes.")
+    boolean acceptRules;
+
+    int run(
+            PlanLoader plans,
+            PlanRunner runner,
+            Terminal terminal,
+            AddNode addNode,
+            CheckRecoveryKit kit,
+            IncreaseReplicas replicas)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec = load(plans, runner);
+        NodeSpec newNode = spec.nodes().stream()
+                .filter(each -> each.name().equals(node.name))
+                .findFirst()
+                .orElseThrow();
+        Refusals refusals = new Refusals(terminal);
+        refusals.requirePreflight(addNode.inspect(spec, newNode), spec);
+        refusals.refuseIf(kit.tryOpenBeforeApply(spec));
+
+        PreparedPlan prepared = addNode.plan(spec);
+        PlanRunner.Result dryRun = runner.dryRun(prepared, entry -> {});
+        DeferredSteps deferred = DeferredSteps.of(dryRun.failures(), prepared.plan());
+        boolean onlyDeferredStepsFailed = !deferred.steps().isEmpty()
+                && deferred.steps().equals(dryRun.failures().keySet());
+        if (dryRun.outcome() == RunEvent.Outcome.CANCELLED
+                || (dryRun.outcome() == RunEvent.Outcome.FAILED && !onlyDeferredStepsFailed)) {
+            return dryRun.exitCode();
+        }
+        List<String> existingNodes = spec.nodes().stream()
+                .map(NodeSpec::name)
+                .filter(name -> !name.equals(node.name))
+                .toList();
+        checkEffects(new AddNodeReview(existingNodes, dryRun.changes()), terminal);
+        if (onlyDeferredStepsFailed) {
+            terminal.printMessage("growth.later", Map.of());
+        }
+
+        runner.setPlanUpdate(node.writeToPlanFile(plans.files(), plans.clusters(), terminal, input.file()));
+        int exitCode = runner.execute(prepared.without(deferred.steps()));
+        if (exitCode == ExitCodes.OK) {
+            plans.secrets().updateKeychain(spec, plans.readDraft(input));
+            if (!onlyDeferredStepsFailed) {
+                suggestReplicas(spec, replicas, runner, terminal);
+            }
+        }
+        return exitCode;
+    }
+
+    private ClusterSpec load(PlanLoader plans, PlanRunner runner)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec =
+                plans.loadWithoutPrompting(input, node.addTo(plans.files().read(input.file())));
+        plans.prompt(spec, PlanLoader.RequiredSecrets.PLATFORM);
+        HostKeyTrust hostKeys = plans.hostKeys(input.hostKeyOptions);
+        plans.requireTrusted(hostKeys.trustAll(spec, false));
+        runner.configure(changes, spec);
+        PlatformSpec platform = spec.platform();
+        if (platform != null) {
+            // A node can join without the repository.
+            var _ = hostKeys.trust(platform.git());
+        }
+        return spec;
+    }
+
+    /** Prints the effects on the existing nodes, and refuses those that are not allowed. */
+    private void checkEffects(AddNodeReview review, Terminal terminal) throws CommandAbortedException {
+        terminal.printMessage(
+                "cli.add.others",
+                Map.of(
+                        "changes",
+                        String.valueOf(review.existingNodeChangeCount()),
+                        "nodes",
+                        review.existingNodeNames()));
+        if (!review.restartedWorkloads().isEmpty()) {
+            terminal.printMessage("cli.add.everywhere", Map.of("objects", review.restartedWorkloads()));
+        }
+        Refusals refusals = new Refusals(terminal);
+        refusals.refuseIf(review.findBlocker());
+        List<PlannedChange> firewallChanges = review.firewallChanges();
+        if (!firewallChanges.isEmpty()) {
+            Map<String, String> rules = Map.of(
+                    "rules",
+                    String.valueOf(firewallChanges.size()),
+                    "nodes",
+                    firewallChanges.stream()
+                            .map(PlannedChange::target)
+                            .distinct()
+                            .collect(Collectors.joining(", ")));
+            if (!acceptRules) {
+                refusals.refuseIfAny(List.of(
+                        Problem.blocking(ProblemCode.OTHERS_LET_IN, rules).withArg("node", node.name)));
+            }
+            terminal.printMessage("cli.add.openings", rules);
+        }
+    }
+
+    /** Prints the replica suggestions. An unavailable repository is not a failure, because the node has joined. */
+    private void suggestReplicas(ClusterSpec spec, IncreaseReplicas replicas, PlanRunner runner, Terminal terminal)
+            throws InterruptedException {
+        try {
+            for (ReplicaIncrease suggestion : replicas.suggest(spec)) {
+                ReplicasCommand.print(suggestion, runner.now(), terminal);
+                terminal.printMessage(
+                        "cli.copies.push",
+                        Map.of(
+                                "file",
+                                input.file().toString(),
+                                "what",
+                                suggestion.target().id()));
+            }
+        } catch (ProblemException e) {
+            terminal.printProblem(e.problem());
+        }
+    }
+}

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.AccessCluster;
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code hearth apply}: builds the cluster or brings it in line with the plan file. */
+@Command(
+        name = "apply",
+        mixinStandardHelpOptions = true,
+        description = "Build the cluster, or update an existing one to match the plan file.")
+final class ApplyCommand extends Subcommand {
+    @Mixin
+    PlanOptions input = new PlanOptions();
+
+    @Mixin
+    ChangeOptions changes = new ChangeOptions();
+
+    int run(
+            PlanLoader plans,
+            PlanRunner runner,
+            Terminal terminal,
+            PlanApplier applier,
+            CheckRecoveryKit kit,
+            AccessCluster access)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.PLATFORM);
+        ClusterDraft draft = plans.readDraft(input);
+        new Refusals(terminal).refuseIf(kit.tryOpenBeforeApply(spec));
+        runner.configure(changes, spec);
+        runner.setPlanUpdate(new StoredPlanUpdate(plans.clusters(), draft));
+        int exitCode = applier.apply(spec);
+        if (exitCode == ExitCodes.OK) {
+            if (!terminal.isJson()) {
+                new AccessInstructions(access, terminal).print(spec);
+            }
+            plans.secrets().updateKeychain(spec, draft);
+        }
+        return exitCode;
+    }
+}

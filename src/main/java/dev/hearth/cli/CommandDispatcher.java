@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.Adapters;
+import dev.hearth.application.UseCases;
+import dev.hearth.domain.problem.ProblemException;
+
+/** Runs a parsed subcommand, and gives it the use cases and ports that it needs. */
+final class CommandDispatcher {
+    private final Adapters adapters;
+    private final UseCases useCases;
+    private final Terminal terminal;
+
+    CommandDispatcher(Adapters adapters, Terminal terminal) {
+        this.adapters = adapters;
+        this.useCases = adapters.useCases();
+        this.terminal = terminal;
+    }
+
+    int run(Subcommand subcommand) throws ProblemException, InterruptedException, CommandAbortedException {
+        CliSecrets secrets = new CliSecrets(adapters.secrets(), adapters.secretsFiles(), adapters.keychain(), terminal);
+        PlanLoader plans = new PlanLoader(
+                adapters.planFiles(),
+                secrets,
+                SecretPrompter.create(adapters.secrets(), adapters.hosts(), terminal),
+                adapters.hosts(),
+                adapters.recoveryKits(),
+                adapters.clusters(),
+                terminal,
+                subcommand.failureExitCode());
+        PlanRunner runner = new PlanRunner(useCases.runPlan(), adapters.diagnosis(), adapters.clock(), terminal);
+        return switch (subcommand) {
+            case PlanCommand command -> command.run(plans, runner, terminal, useCases.buildCluster());
+            case ApplyCommand command ->
+                command.run(
+                        plans,
+                        runner,
+                        terminal,
+                        applier(plans, runner),
+                        useCases.checkRecoveryKit(),
+                        useCases.accessCluster());
+            case PracticeCommand command -> command.run(plans, applier(plans, runner), adapters.initialDraft());
+            case RepairCommand command ->
+                command.run(
+                        plans,
+                        runner,
+                        terminal,
+                        adapters.preflight(),
+                        useCases.repairCluster(),
+                        useCases.rotateSealingKey(),
+                        useCases.checkRecoveryKit());
+            case StatusCommand command ->
+                command.run(
+                        plans,
+                        runner,
+                        terminal,
+                        useCases.checkHealth(),
+                        useCases.buildCluster(),
+                        useCases.upgradeCluster(),
+                        useCases.accessCluster());
+            case AdoptCommand command -> command.run(plans, terminal, useCases.importCluster());
+            case ExportCommand command -> command.run(plans, terminal, useCases.exportScript());
+            case AddNodeCommand command ->
+                command.run(
+                        plans,
+                        runner,
+                        terminal,
+                        useCases.addNode(),
+                        useCases.checkRecoveryKit(),
+                        useCases.increaseReplicas());
+            case RemoveNodeCommand command -> command.run(plans, runner, terminal, useCases.removeNode());
+            case UninstallCommand command -> command.run(plans, runner, terminal, useCases.uninstallCluster());
+            case UpgradeCommand command -> command.run(plans, runner, terminal, useCases.upgradeCluster());
+            case FailoverTestCommand command -> command.run(plans, runner, terminal, useCases.testFailover());
+            case ReplicasCommand command -> command.run(plans, terminal, useCases.increaseReplicas(), adapters.clock());
+            case KitCheckCommand command -> command.run(plans, runner, useCases.checkRecoveryKit());
+            case SnapshotListCommand command ->
+                command.run(plans, terminal, useCases.manageSnapshots(), adapters.clock());
+            case SnapshotTakeCommand command -> command.run(plans, runner, useCases.manageSnapshots());
+            case SnapshotRestoreCommand command -> command.run(plans, runner, terminal, useCases.manageSnapshots());
+        };
+    }
+
+    private PlanApplier applier(PlanLoader plans, PlanRunner runner) {
+        return new PlanApplier(
+                plans, runner, terminal, useCases.buildCluster(), adapters.preflight(), adapters.hosts());
+    }
+}

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.TestFailover;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code hearth failover-test}, also released as {@code hearth drill}: tests the failover of the VIP. */
+@Command(
+        name = "failover-test",
+        mixinStandardHelpOptions = true,
+        aliases = "drill",
+        description = "Move the control-plane virtual IP (VIP) to another server and measure the API server downtime.")
+final class FailoverTestCommand extends Subcommand {
+    @Mixin
+    PlanOptions input = new PlanOptions();
+
+    @Mixin
+    ChangeOptions changes = new ChangeOptions();
+
+    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, TestFailover testFailover)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
+        runner.configure(changes, spec);
+        new Refusals(terminal).refuseIf(testFailover.findBlocker(spec));
+        return runner.execute(testFailover.plan(spec));
+    }
+}

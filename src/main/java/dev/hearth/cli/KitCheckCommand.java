@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.SecretRef;
+import dev.hearth.engine.state.RunEvent;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hearth kit check}: compares a recovery kit with its cluster. */
+@Command(
+        name = "check",
+        mixinStandardHelpOptions = true,
+        exitCodeOnExecutionException = ExitCodes.FINDINGS,
+        description =
+                "Check whether a recovery kit can restore the cluster. Exit code 0: yes, 1: no, 2: the kit is out of date, 3: could not be checked.")
+final class KitCheckCommand extends Subcommand {
+    /** Problems that describe the recovery kit itself. Any other failure means that the kit could not be checked. */
+    private static final Set<ProblemCode> KIT_RESULT_CODES = EnumSet.of(
+            ProblemCode.KIT_MISSING,
+            ProblemCode.KIT_UNREADABLE,
+            ProblemCode.KIT_DAMAGED,
+            ProblemCode.KIT_PASSPHRASE_WRONG,
+            ProblemCode.KIT_OF_OTHER_CLUSTER);
+
+    @Parameters(index = "0", paramLabel = "KIT", description = "The recovery kit, or a copy of it.")
+    @Nullable
+    Path kit;
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "The plan file.")
+    @Nullable
+    Path plan;
+
+    @Option(names = "--secrets", paramLabel = "FILE", description = PlanOptions.SECRETS_HELP)
+    @Nullable
+    Path secrets;
+
+    @Option(names = Terminal.JSON_OPTION, description = PlanOptions.JSON_HELP)
+    boolean json;
+
+    @Mixin
+    HostKeyOptions hostKeyOptions = new HostKeyOptions();
+
+    int run(PlanLoader plans, PlanRunner runner, CheckRecoveryKit checkKit)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        // PlanOptions cannot be a mixin here, because the plan file is the second parameter.
+        PlanOptions input = new PlanOptions();
+        input.file = plan;
+        input.secrets = secrets;
+        input.hostKeyOptions = hostKeyOptions;
+        ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.RECOVERY_KIT);
+        AtomicBoolean verified = new AtomicBoolean();
+        PlanRunner.Result result = runner.dryRun(
+                checkKit.plan(spec, Objects.requireNonNull(kit), SecretRef.recoveryPassphrase()), entry -> {
+                    if (entry.event() instanceof RunEvent.StepSatisfied step
+                            && step.step().equals(CheckRecoveryKit.CHECK_STEP)) {
+                        verified.set(true);
+                    }
+                });
+        if (verified.get()) {
+            // The kit is verified, even if some nodes were unreachable.
+            return ExitCodes.OK;
+        } else if (result.failedWith(Set.of(ProblemCode.KIT_STALE))) {
+            return ExitCodes.CHANGES;
+        }
+        int exitCode = result.exitCode();
+        boolean unchecked =
+                exitCode == ExitCodes.CHANGES || (exitCode == ExitCodes.FAILED && !result.failedWith(KIT_RESULT_CODES));
+        return unchecked ? ExitCodes.FINDINGS : exitCode;
+    }
+}

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.BuildCluster;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.port.Preflight;
+import dev.hearth.port.RemoteHosts;
+import java.util.Map;
+
+/** Builds or updates a cluster, for {@code apply} and {@code practice --headless}. */
+record PlanApplier(
+        PlanLoader plans,
+        PlanRunner runner,
+        Terminal terminal,
+        BuildCluster buildCluster,
+        Preflight preflight,
+        RemoteHosts hosts) {
+    /**
+     * Runs the preflight checks and then the plan. A cluster that was built on this workstation gets a dry run first,
+     * and the checks are skipped if nothing would change.
+     */
+    int apply(ClusterSpec spec) throws ProblemException, InterruptedException, CommandAbortedException {
+        if (plans.wasBuilt(spec)) {
+            connectAhead(spec);
+            DryRunSummary summary = new DryRunSummary();
+            PreparedPlan prepared = buildCluster.plan(spec);
+            if (runner.findDrift(prepared, summary).outcome() == RunEvent.Outcome.CANCELLED) {
+                return ExitCodes.CANCELLED;
+            } else if (summary.hasKitOfOtherCluster()) {
+                return ExitCodes.FINDINGS;
+            } else if (summary.isUpToDate()) {
+                runner.recordUpToDate(prepared);
+                if (!terminal.isJson()) {
+                    terminal.printMessage(
+                            "cli.outcome.ready",
+                            Map.of("changes", "0", "seconds", RunPrinter.formatSeconds(summary.duration())));
+                }
+                return ExitCodes.OK;
+            }
+        }
+        new Refusals(terminal).requirePreflight(preflight.inspect(spec), spec);
+        return runner.execute(buildCluster.plan(spec));
+    }
+
+    /**
+     * Connects to the nodes while the plan is being prepared. If a connection fails, the step that needs it retries and
+     * reports the failure.
+     */
+    private void connectAhead(ClusterSpec spec) {
+        for (NodeSpec node : spec.nodes()) {
+            Thread.ofVirtual().name("connect ahead").start(() -> {
+                try {
+                    hosts.connect(node.access());
+                } catch (ProblemException | InterruptedException e) {
+                    // The step that needs the connection reports the failure.
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.ClusterStore;
+import dev.hearth.port.PlanFileStore;
+import dev.hearth.port.RecoveryKitStore;
+import dev.hearth.port.RemoteHosts;
+import java.nio.file.Path;
+
+/**
+ * Gets a command ready to run: reads and validates the plan file, loads the secrets and verifies the host keys. An
+ * invalid plan or an untrusted host aborts the command.
+ *
+ * @param failureExitCode the command's exit code if a host is not trusted
+ */
+record PlanLoader(
+        PlanFileStore files,
+        CliSecrets secrets,
+        SecretPrompter prompter,
+        RemoteHosts hosts,
+        RecoveryKitStore recoveryKits,
+        ClusterStore clusters,
+        Terminal terminal,
+        int failureExitCode) {
+    /** The secrets that a command needs. */
+    enum RequiredSecrets {
+        /** The credentials of the nodes. */
+        NODES,
+        /** The credentials of the nodes and the passphrase of the recovery kit. */
+        RECOVERY_KIT,
+        /** All secrets that the plan refers to, for a read-only command. */
+        DRY_RUN,
+        /** All secrets that the plan refers to. */
+        PLATFORM;
+
+        /** Returns whether the command accesses the Git repository. */
+        boolean needsRepository() {
+            return this == DRY_RUN || this == PLATFORM;
+        }
+    }
+
+    /** Loads the plan for a command that contacts the nodes. */
+    ClusterSpec load(PlanOptions input, RequiredSecrets required)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec = loadWithoutPrompting(input, files.read(input.file()));
+        prompt(spec, required);
+        requireTrusted(hostKeys(input.hostKeyOptions).trustAll(spec, required.needsRepository()));
+        return spec;
+    }
+
+    /** Validates a plan and loads the secrets from the secrets file and the keychain. */
+    ClusterSpec loadWithoutPrompting(PlanOptions input, PlanFileStore.ReadResult planFile)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec = validate(planFile);
+        secrets.loadFromFile(input.secrets, spec.nodes());
+        secrets.loadFromKeychain(planFile.draft());
+        return spec;
+    }
+
+    /** Validates a plan and prints its problems. */
+    ClusterSpec validate(PlanFileStore.ReadResult planFile) throws CommandAbortedException {
+        planFile.problems().forEach(terminal::printProblem);
+        ValidationResult validation = ClusterDraftValidator.validate(planFile.draft());
+        validation.problems().forEach(terminal::printProblem);
+        ClusterSpec spec = validation.spec();
+        if (spec == null || planFile.problems().stream().anyMatch(Problem::isBlocking)) {
+            throw new CommandAbortedException(ExitCodes.USAGE);
+        }
+        return spec;
+    }
+
+    /** Prompts for the required secrets that are still missing. */
+    void prompt(ClusterSpec spec, RequiredSecrets required) throws ProblemException {
+        prompter.promptForNodes(spec.nodes());
+        PlatformSpec platform = spec.platform();
+        if (platform != null && required != RequiredSecrets.NODES) {
+            platform.recovery().findPendingAction().ifPresent(terminal::printProblem);
+            prompter.promptForRecoveryKit(
+                    platform.recovery(),
+                    required == RequiredSecrets.PLATFORM
+                            && !recoveryKits.exists(Path.of(platform.recovery().file())));
+        }
+        if (platform != null && required.needsRepository()) {
+            prompter.promptForPlatform(platform, wasBuilt(spec));
+        }
+    }
+
+    /** Returns whether this workstation has built the cluster. */
+    boolean wasBuilt(ClusterSpec spec) throws ProblemException {
+        return clusters.list().stream()
+                .anyMatch(saved ->
+                        saved.name().equals(spec.name()) && saved.builtAt().isPresent());
+    }
+
+    HostKeyTrust hostKeys(HostKeyOptions options) {
+        return new HostKeyTrust(hosts, terminal, options, System.console());
+    }
+
+    void requireTrusted(boolean trusted) throws CommandAbortedException {
+        if (!trusted) {
+            throw new CommandAbortedException(failureExitCode);
+        }
+    }
+
+    ClusterDraft readDraft(PlanOptions input) throws ProblemException {
+        return files.read(input.file()).draft();
+    }
+}

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.RepairCluster;
+import dev.hearth.application.RotateSealingKey;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.port.Preflight;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hearth repair}: corrects drift in an existing cluster. */
+@Command(
+        name = "repair",
+        mixinStandardHelpOptions = true,
+        description = "Correct configuration drift in an existing cluster. Never creates a new cluster.")
+final class RepairCommand extends Subcommand {
+    @Mixin
+    PlanOptions input = new PlanOptions();
+
+    @Mixin
+    ChangeOptions changes = new ChangeOptions();
+
+    @Option(
+            names = "--new-sealing-key",
+            description = "Also generate a new Sealed Secrets key and add it to the recovery kit.")
+    boolean newKey;
+
+    @Option(names = Subcommand.DRY_RUN, description = Subcommand.DRY_RUN_HELP)
+    boolean dryRun;
+
+    int run(
+            PlanLoader plans,
+            PlanRunner runner,
+            Terminal terminal,
+            Preflight preflight,
+            RepairCluster repair,
+            RotateSealingKey rotateKey,
+            CheckRecoveryKit kit)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec =
+                plans.load(input, dryRun ? PlanLoader.RequiredSecrets.DRY_RUN : PlanLoader.RequiredSecrets.PLATFORM);
+        Refusals refusals = new Refusals(terminal);
+        if (!dryRun) {
+            refusals.refuseIf(kit.tryOpenBeforeApply(spec));
+        }
+        runner.configure(changes, spec);
+        if (newKey) {
+            refusals.refuseIf(rotateKey.findBlocker(spec));
+        }
+        if (dryRun) {
+            return runner.runMaintenance(newKey ? rotateKey.plan(spec) : repair.plan(spec), true);
+        }
+
+        ClusterDraft draft = plans.readDraft(input);
+        refusals.requirePreflight(preflight.inspect(spec), spec);
+        runner.setPlanUpdate(new StoredPlanUpdate(plans.clusters(), draft));
+        RepairReport report = new RepairReport();
+        int exitCode = runner.execute(newKey ? rotateKey.plan(spec) : repair.plan(spec), report)
+                .exitCode();
+        if (!terminal.isJson()) {
+            report.print(terminal, exitCode == ExitCodes.OK);
+        }
+        if (exitCode == ExitCodes.OK) {
+            if (newKey) {
+                terminal.printMessage(
+                        "cli.repair.new-key",
+                        Map.of(
+                                "file",
+                                Objects.requireNonNull(spec.platform())
+                                        .recovery()
+                                        .file()));
+            }
+            plans.secrets().updateKeychain(spec, draft);
+        }
+        return report.isClusterMissing() ? ExitCodes.FINDINGS : exitCode;
+    }
+}

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.AccessCluster;
+import dev.hearth.application.BuildCluster;
+import dev.hearth.application.CheckHealth;
+import dev.hearth.application.UpgradeCluster;
+import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.i18n.HealthText;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hearth status}: prints the health of a cluster, and optionally its drift. */
+@Command(
+        name = "status",
+        mixinStandardHelpOptions = true,
+        exitCodeOnExecutionException = ExitCodes.FINDINGS,
+        description =
+                "Check the health of a cluster. Exit code 0: healthy, 1: degraded, 2: broken, 3: could not be checked.")
+final class StatusCommand extends Subcommand {
+    @Mixin
+    PlanOptions input = new PlanOptions();
+
+    @Option(
+            names = "--steps",
+            description = "Also check every node for configuration drift over SSH. Drift counts as degraded.")
+    boolean steps;
+
+    int run(
+            PlanLoader plans,
+            PlanRunner runner,
+            Terminal terminal,
+            CheckHealth checkHealth,
+            BuildCluster buildCluster,
+            UpgradeCluster upgrade,
+            AccessCluster access)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec =
+                steps ? plans.load(input, PlanLoader.RequiredSecrets.DRY_RUN) : loadForApiAccess(plans, access);
+        ClusterHealth health = steps ? checkHealth.check(spec) : checkHealth.checkStrictly(spec);
+        if (!terminal.isJson()) {
+            HealthText.describe(health, spec, terminal.texts()).forEach(terminal::printLine);
+        }
+
+        // The health comes first, because probing every step takes longer. An offline node is not a failure.
+        Optional<StatusReport> drift = Optional.empty();
+        if (steps) {
+            if (!terminal.isJson()) {
+                terminal.printLine(terminal.texts().get("cli.comparing"));
+            }
+            PreparedPlan prepared = buildCluster.plan(spec);
+            drift = Optional.of(new StatusReport(prepared.plan()));
+            if (runner.findDrift(prepared, drift.get()).outcome() == RunEvent.Outcome.CANCELLED) {
+                return ExitCodes.CANCELLED;
+            }
+        }
+        boolean inSync = drift.map(StatusReport::isInSync).orElse(true);
+        checkHealth.saveResult(spec.name(), LastHealthCheck.of(runner.now(), health, inSync));
+        if (terminal.isJson()) {
+            terminal.printLine(terminal.json().health(runner.now(), health, inSync));
+        } else {
+            drift.ifPresentOrElse(
+                    report -> report.print(health, terminal),
+                    () -> terminal.printLine(HealthText.levelIgnoringDrift(health, terminal.texts())));
+            printNewerVersions(spec, upgrade, terminal);
+        }
+        return StatusReport.toExitCode(health.level(inSync));
+    }
+
+    /** Loads the plan. SSH credentials are needed only if the kubeconfig has to be fetched from a server. */
+    private ClusterSpec loadForApiAccess(PlanLoader plans, AccessCluster access)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec = plans.loadWithoutPrompting(input, plans.files().read(input.file()));
+        if (!access.hasValidKubeconfig(spec.name())) {
+            plans.prompt(spec, PlanLoader.RequiredSecrets.NODES);
+            plans.requireTrusted(plans.hostKeys(input.hostKeyOptions).trustAll(spec, false));
+        }
+        return spec;
+    }
+
+    /** Prints the available upgrades, which do not affect the health. */
+    private static void printNewerVersions(ClusterSpec spec, UpgradeCluster upgrade, Terminal terminal)
+            throws InterruptedException {
+        try {
+            SortedMap<String, String> newer = upgrade.findNewerVersions(spec);
+            if (!newer.isEmpty()) {
+                terminal.printMessage("cli.newer", Map.of("versions", HealthText.versions(newer, terminal.texts())));
+            }
+        } catch (ProblemException e) {
+            // If the mirror is unreachable, there are no upgrades to report.
+        }
+    }
+}

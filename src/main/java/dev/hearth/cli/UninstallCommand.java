@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.cli;
+
+import dev.hearth.application.UninstallCluster;
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.problem.ProblemException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hearth uninstall}: destroys a cluster. */
+@Command(
+        name = "uninstall",
+        mixinStandardHelpOptions = true,
+        description = "Destroy the cluster: remove k3s and all files that Hearth wrote from every node.")
+final class UninstallCommand extends Subcommand {
+    @Mixin
+    PlanOptions input = new PlanOptions();
+
+    @Mixin
+    ChangeOptions changes = new ChangeOptions();
+
+    @Option(names = "--confirm", paramLabel = "CLUSTER", description = "Confirm by repeating the name of the cluster.")
+    @Nullable
+    String confirm;
+
+    @Option(names = Subcommand.DRY_RUN, description = Subcommand.DRY_RUN_HELP)
+    boolean dryRun;
+
+    int run(PlanLoader plans, PlanRunner runner, Terminal terminal, UninstallCluster uninstall)
+            throws ProblemException, InterruptedException, CommandAbortedException {
+        ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.NODES);
+        runner.configure(changes, spec);
+        Refusals refusals = new Refusals(terminal);
+        refusals.refuseIf(uninstall.findBlocker(spec));
+        refusals.requireConfirmation(confirm, spec.name(), dryRun);
+        Optional<Path> merged = uninstall.findMergedKubeconfig(spec.name());
+        int exitCode = runner.runMaintenance(uninstall.plan(spec), dryRun);
+        merged.ifPresent(file -> terminal.printMessage(
+                "cli.uninstall.context", Map.of("context", spec.name(), "file", file.toString())));
+        return exitCode;
+    }
+}

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.page.cluster;
+
+import dev.hearth.application.BuildCluster;
+import dev.hearth.application.CheckRecoveryKit;
+import dev.hearth.application.ManageSnapshots;
+import dev.hearth.application.RemoveNode;
+import dev.hearth.application.RepairCluster;
+import dev.hearth.application.RotateSealingKey;
+import dev.hearth.application.TestFailover;
+import dev.hearth.application.UninstallCluster;
+import dev.hearth.application.UpgradeCluster;
+
+/** The operations that the maintenance dialog can start. */
+public record MaintenanceUseCases(
+        BuildCluster build,
+        RepairCluster repair,
+        RotateSealingKey rotateSealingKey,
+        UpgradeCluster upgrade,
+        RemoveNode removeNode,
+        UninstallCluster uninstall,
+        TestFailover testFailover,
+        ManageSnapshots snapshots,
+        CheckRecoveryKit checkRecoveryKit) {}

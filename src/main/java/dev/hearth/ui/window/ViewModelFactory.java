@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.window;
+
+import dev.hearth.application.Adapters;
+import dev.hearth.application.UseCases;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.draft.Autosave.DelayScheduler;
+import dev.hearth.ui.draft.DraftModel;
+import dev.hearth.ui.draft.FieldModel;
+import dev.hearth.ui.hostkey.ChangedHostKeyAction;
+import dev.hearth.ui.page.certificates.CertificatesViewModel;
+import dev.hearth.ui.page.cluster.ClusterMonitoring;
+import dev.hearth.ui.page.cluster.ClusterViewModel;
+import dev.hearth.ui.page.cluster.MaintenanceUseCases;
+import dev.hearth.ui.page.cluster.MaintenanceViewModel;
+import dev.hearth.ui.page.cluster.ReplicaSuggestionsViewModel;
+import dev.hearth.ui.page.git.GitViewModel;
+import dev.hearth.ui.page.network.NetworkViewModel;
+import dev.hearth.ui.page.nodes.addnode.AddNodeViewModel;
+import dev.hearth.ui.page.nodes.clusterimport.ExistingClusterImportViewModel;
+import dev.hearth.ui.page.nodes.editor.NodeEditorPorts;
+import dev.hearth.ui.page.nodes.editor.NodesViewModel;
+import dev.hearth.ui.page.recovery.RecoveryKitImportViewModel;
+import dev.hearth.ui.page.recovery.RecoveryViewModel;
+import dev.hearth.ui.page.review.ExportViewModel;
+import dev.hearth.ui.page.review.ReviewViewModel;
+import dev.hearth.ui.page.run.BatchRelay;
+import dev.hearth.ui.page.run.FailureDiagnosisViewModel;
+import dev.hearth.ui.page.run.LockTakeover;
+import dev.hearth.ui.page.run.RunViewModel;
+import dev.hearth.ui.page.summary.SummaryViewModel;
+import dev.hearth.ui.page.welcome.WelcomeViewModel;
+import dev.hearth.ui.wizard.DesktopIntegration;
+import dev.hearth.ui.wizard.PageContext;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.function.DoubleSupplier;
+import java.util.function.Function;
+
+/** Creates the view models, and gives each one the use cases and ports that it needs. */
+public final class ViewModelFactory {
+    private final Adapters adapters;
+    private final UseCases useCases;
+
+    public ViewModelFactory(Adapters adapters) {
+        this.adapters = adapters;
+        this.useCases = adapters.useCases();
+    }
+
+    public WelcomeViewModel welcome(PageContext context, DesktopIntegration desktop, Runnable practiceLauncher) {
+        return new WelcomeViewModel(
+                context,
+                desktop,
+                practiceLauncher,
+                adapters.clusters(),
+                adapters.planFiles(),
+                useCases.runPlan(),
+                adapters::initialDraft);
+    }
+
+    public NetworkViewModel network(PageContext context) {
+        return new NetworkViewModel(context, adapters.network(), adapters.networkScanner(), adapters.vendors());
+    }
+
+    public NodesViewModel nodes(PageContext context) {
+        return new NodesViewModel(context, adapters.preflight(), editorPorts());
+    }
+
+    public CertificatesViewModel certificates(PageContext context) {
+        return new CertificatesViewModel(context, adapters.secrets(), adapters.dnsCredentialTests());
+    }
+
+    public GitViewModel git(PageContext context) {
+        return new GitViewModel(
+                context, adapters.secrets(), adapters.hosts(), useCases.gitRemotes(), adapters.clusters());
+    }
+
+    public RecoveryViewModel recovery(PageContext context) {
+        return new RecoveryViewModel(context, adapters.secrets(), adapters.recoveryKits());
+    }
+
+    public ReviewViewModel review(PageContext context) {
+        return new ReviewViewModel(context, useCases.buildCluster(), useCases.runPlan(), useCases.durationHistory());
+    }
+
+    public ExportViewModel export(PageContext context) {
+        return new ExportViewModel(context, useCases.exportScript(), adapters.planFiles());
+    }
+
+    public RunViewModel run(DraftModel draft, Texts texts, InstantSource clock, BatchRelay relay) {
+        return new RunViewModel(useCases.runPlan(), draft, texts, clock, relay, adapters.secrets());
+    }
+
+    public LockTakeover lockTakeover(RunViewModel run, Executor ui, Executor background) {
+        return new LockTakeover(run, useCases.runPlan(), ui, background);
+    }
+
+    public FailureDiagnosisViewModel failureDiagnosis(
+            RunViewModel run, DraftModel draft, Executor ui, Executor background) {
+        return new FailureDiagnosisViewModel(
+                run, draft, ui, background, adapters.diagnosis(), useCases.replanOperation());
+    }
+
+    public ChangedHostKeyAction changedHostKey(PageContext context) {
+        return new ChangedHostKeyAction(context, adapters.hosts());
+    }
+
+    public SummaryViewModel summary(DraftModel draft, Texts texts, Executor background, Executor ui) {
+        return new SummaryViewModel(
+                new PageContext(draft, texts, ui, background, adapters.clock()),
+                useCases.buildCluster(),
+                useCases.runPlan(),
+                useCases.accessCluster(),
+                useCases.watchNodes(),
+                adapters.kubeconfigs());
+    }
+
+    public ClusterViewModel cluster(PageContext context, DelayScheduler delay, DoubleSupplier random) {
+        return new ClusterViewModel(
+                context,
+                delay,
+                random,
+                new ClusterMonitoring(
+                        useCases.buildCluster(),
+                        useCases.runPlan(),
+                        useCases.checkHealth(),
+                        useCases.watchNodes(),
+                        adapters.hosts(),
+                        adapters.clock()));
+    }
+
+    public MaintenanceViewModel maintenance(PageContext context, ClusterViewModel cluster) {
+        return new MaintenanceViewModel(
+                context,
+                cluster,
+                new MaintenanceUseCases(
+                        useCases.buildCluster(),
+                        useCases.repairCluster(),
+                        useCases.rotateSealingKey(),
+                        useCases.upgradeCluster(),
+                        useCases.removeNode(),
+                        useCases.uninstallCluster(),
+                        useCases.testFailover(),
+                        useCases.manageSnapshots(),
+                        useCases.checkRecoveryKit()),
+                adapters.secrets());
+    }
+
+    public ReplicaSuggestionsViewModel replicaSuggestions(PageContext context, ClusterViewModel cluster) {
+        return new ReplicaSuggestionsViewModel(context, cluster, useCases.increaseReplicas(), useCases.runPlan());
+    }
+
+    public AddNodeViewModel addNode(
+            PageContext context, NodesViewModel clusterNodes, Function<String, FieldModel> fieldsByPath) {
+        return new AddNodeViewModel(
+                context,
+                clusterNodes,
+                fieldsByPath,
+                useCases.addNode(),
+                useCases.runPlan(),
+                useCases.checkRecoveryKit(),
+                adapters.clusters());
+    }
+
+    public ExistingClusterImportViewModel clusterImport(PageContext context) {
+        return new ExistingClusterImportViewModel(
+                context, editorPorts(), adapters.preflight(), useCases.importCluster(), adapters.clusters());
+    }
+
+    public RecoveryKitImportViewModel recoveryKitImport(PageContext context) {
+        return new RecoveryKitImportViewModel(
+                context, adapters.hosts(), adapters.recoveryKits(), adapters.planFiles(), adapters.clusters());
+    }
+
+    private NodeEditorPorts editorPorts() {
+        return new NodeEditorPorts(
+                adapters.secrets(),
+                adapters.hosts(),
+                adapters.ssh(),
+                adapters.network(),
+                adapters.networkScanner(),
+                adapters.vendors());
+    }
+}

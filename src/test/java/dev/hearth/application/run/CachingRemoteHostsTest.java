@@ -1,0 +1,192 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.application.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.hearth.domain.cluster.SshAccess;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.secret.Secret;
+import dev.hearth.engine.execution.WriteLock;
+import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.engine.state.RunEvent;
+import dev.hearth.port.CommandResult;
+import dev.hearth.port.RemoteCommand;
+import dev.hearth.port.RemoteHost;
+import dev.hearth.port.RemoteHosts;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class CachingRemoteHostsTest {
+    private static final SshAccess NODE =
+            new SshAccess("192.168.5.11", 22, "homelab", new SshAccess.Login.Agent(), null, null);
+    private static final RemoteCommand UNIT = RemoteCommand.of("unit-state", "systemctl", "show", "k3s");
+    private static final RemoteCommand OTHER =
+            RemoteCommand.of("read-file", "cat").asRoot();
+
+    private final List<RemoteCommand> executed = new ArrayList<>();
+    private boolean disconnected;
+    private int maxBatchResults = Integer.MAX_VALUE;
+    private final CachingRemoteHosts hosts = new CachingRemoteHosts(fake(RemoteHosts.class, NODE));
+
+    /** Creates a fake that records commands and responds with their sequence number. */
+    private <T> T fake(Class<T> port, SshAccess access) {
+        return port.cast(Proxy.newProxyInstance(
+                port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> switch (method.getName()) {
+                    case "connect" -> fake(RemoteHost.class, access);
+                    case "access" -> access;
+                    case "run" -> {
+                        executed.add((RemoteCommand) arguments[0]);
+                        if (disconnected) {
+                            throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
+                                    .asException();
+                        }
+                        yield resultFor((RemoteCommand) arguments[0]);
+                    }
+                    default -> throw new UnsupportedOperationException(method.getName());
+                }));
+    }
+
+    /**
+     * Returns the command's sequence number. In a batch, each command up to the configured limit gets its own number.
+     */
+    private CommandResult resultFor(RemoteCommand command) {
+        String number = String.valueOf(executed.size());
+        if (command.input() == null) {
+            return new CommandResult(0, number, "");
+        }
+        String[] markers = command.input()
+                .revealText()
+                .lines()
+                .filter(line -> line.endsWith(" $?"))
+                .map(line -> line.split(" ")[3])
+                .limit(maxBatchResults)
+                .toArray(String[]::new);
+        StringBuilder out = new StringBuilder();
+        StringBuilder err = new StringBuilder();
+        for (int i = 0; i < markers.length; i++) {
+            out.append(number)
+                    .append('.')
+                    .append(i)
+                    .append('\n')
+                    .append(markers[i])
+                    .append(" 0\n");
+            err.append('\n').append(markers[i]).append('\n');
+        }
+        return new CommandResult(0, out.length() == 0 ? number : out.toString(), err.toString());
+    }
+
+    private String stdoutOf(RemoteCommand command) throws ProblemException, InterruptedException {
+        return hosts.connect(NODE).run(command).stdout();
+    }
+
+    private static void endRun(Consumer<JournalEntry> run) {
+        run.accept(new JournalEntry(1, Instant.EPOCH, new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ZERO)));
+    }
+
+    private CachingRemoteHosts.RunScope beginWritingRun() throws ProblemException, InterruptedException {
+        CachingRemoteHosts.RunScope run = hosts.beginRun();
+        run.cacheUntilAcquired(() -> {}).acquire();
+        return run;
+    }
+
+    @Test
+    void cachesUntilWriteLockIsAcquired() throws Exception {
+        CachingRemoteHosts.RunScope run = hosts.beginRun();
+        List<String> whileLocking = new ArrayList<>();
+        WriteLock writeLock = run.cacheUntilAcquired(() -> whileLocking.add(stdoutOf(UNIT)));
+        assertEquals(List.of("1", "1"), List.of(stdoutOf(UNIT), stdoutOf(UNIT)));
+        writeLock.acquire();
+        writeLock.acquire();
+        assertEquals(List.of("2", "3"), whileLocking);
+        assertEquals(List.of("4", "5"), List.of(stdoutOf(UNIT), stdoutOf(UNIT)));
+        endRun(run);
+        writeLock.acquire();
+        hosts.beginRun();
+        assertEquals(
+                List.of("7", "7"),
+                List.of(stdoutOf(UNIT), stdoutOf(UNIT)),
+                "neither many acts nor one that came too late outlast their run");
+    }
+
+    @Test
+    void runsIdenticalCommandOncePerRun() throws Exception {
+        Consumer<JournalEntry> run = hosts.beginRun();
+        assertEquals("1", stdoutOf(UNIT));
+        assertEquals("1", stdoutOf(UNIT));
+        assertEquals("2", stdoutOf(UNIT.asRoot()), "another question");
+        endRun(run);
+        assertEquals("3", stdoutOf(UNIT), "nobody looks");
+        hosts.beginRun();
+        assertEquals("4", stdoutOf(UNIT), "the next look knows nothing of the last");
+    }
+
+    @Test
+    void bypassesCacheWhileAnyRunIsWriting() throws Exception {
+        hosts.beginRun();
+        assertEquals("1", stdoutOf(UNIT));
+        CachingRemoteHosts.RunScope run = beginWritingRun();
+        assertEquals("2", stdoutOf(UNIT));
+        assertEquals("3", stdoutOf(UNIT));
+        endRun(run);
+        assertEquals("4", stdoutOf(UNIT), "what was answered before the change does not count");
+        assertEquals("4", stdoutOf(UNIT));
+    }
+
+    @Test
+    void clearsCacheWhenRunEnds() throws Exception {
+        hosts.beginRun();
+        Consumer<JournalEntry> other = hosts.beginRun();
+        assertEquals("1", stdoutOf(UNIT));
+        endRun(other);
+        assertEquals("2", stdoutOf(UNIT));
+    }
+
+    @Test
+    void doesNotCacheFailuresOrCommandsWithInput() throws Exception {
+        hosts.beginRun();
+        RemoteCommand sent = UNIT.withInput(Secret.of("token"));
+        assertEquals("1", stdoutOf(sent));
+        assertEquals("2", stdoutOf(sent));
+        disconnected = true;
+        assertThrows(ProblemException.class, () -> stdoutOf(UNIT));
+        disconnected = false;
+        assertEquals("4", stdoutOf(UNIT));
+    }
+
+    @Test
+    void batchesExpectedCommandsWithFirstQuery() throws Exception {
+        RemoteCommand facts = RemoteCommand.of("survey", "sh").asRoot();
+        hosts.beginRun();
+        hosts.connect(NODE).prefetch(List.of(UNIT.asRoot(), OTHER));
+        assertEquals("1.0", stdoutOf(facts));
+        assertEquals(List.of("1.1", "1.2", "2"), List.of(stdoutOf(UNIT.asRoot()), stdoutOf(OTHER), stdoutOf(UNIT)));
+        assertEquals("survey", executed.getFirst().name());
+    }
+
+    @Test
+    void rerunsCommandsMissingFromBatchResult() throws Exception {
+        hosts.beginRun();
+        maxBatchResults = 1;
+        hosts.connect(NODE).prefetch(List.of(OTHER));
+        assertEquals(List.of("1.0", "2"), List.of(stdoutOf(UNIT.asRoot()), stdoutOf(OTHER)));
+        maxBatchResults = 0;
+        hosts.connect(NODE).prefetch(List.of(OTHER));
+        assertEquals("4", stdoutOf(RemoteCommand.of("survey", "sh").asRoot()));
+    }
+
+    @Test
+    void doesNotBatchWhileWriting() throws Exception {
+        beginWritingRun();
+        hosts.connect(NODE).prefetch(List.of(OTHER));
+        assertEquals(List.of("1", "2"), List.of(stdoutOf(UNIT.asRoot()), stdoutOf(OTHER)));
+    }
+}

@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.testing;
+
+import dev.hearth.application.Adapters;
+import dev.hearth.application.run.ActiveRun;
+import dev.hearth.application.run.RunPlan;
+import dev.hearth.engine.state.RunEvent;
+import java.util.function.Consumer;
+
+/** Hands runs to a test instead of the engine, so that the test decides which events arrive, and when. */
+public abstract class ScriptedRunPlan extends RunPlan {
+    protected ScriptedRunPlan(Adapters adapters) {
+        super(
+                adapters.engineClock(),
+                adapters.nodeAccess(),
+                adapters.journals(),
+                adapters.clusters(),
+                (spec, releases) -> {});
+    }
+
+    /** Returns a run that has already succeeded and reports its cancellations. */
+    protected static ActiveRun finishedRun(Consumer<RunEvent.CancelMode> onCancel) {
+        return new ActiveRun() {
+            @Override
+            public void cancel(RunEvent.CancelMode mode) {
+                onCancel.accept(mode);
+            }
+
+            @Override
+            public RunEvent.Outcome await() {
+                return RunEvent.Outcome.READY;
+            }
+        };
+    }
+}
