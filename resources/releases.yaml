@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# The only place that knows a version, an address or a checksum. These versions are installed together: 1.36 is the highest
-# Kubernetes minor that cert-manager 1.21 and Argo CD 3.5 are tested with. Checksums: docs/adr/0013-checksums-and-mirrors.md.
+# The only place that defines versions, download URLs and checksums. These versions are installed together: 1.36 is the
+# newest Kubernetes minor version that cert-manager 1.21 and Argo CD 3.5 are tested with.
+# Each key after kube-vip is the id of a component. Add sha256 to a file only if it was computed from the real download.
 schema: 1
 k3s:
   version: "v1.36.5+k3s1"

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
-# What k3s, kube-vip and Hearth left on a node: one line left=KIND WHAT each, between survey=1 and end=ok. Only looks. Runs as root.
-# Where nothing of k3s is there, networks, mounts and processes are somebody else's and are not told.
-# $1 the shared address
+# Lists what k3s, kube-vip and Hearth left on a node, as "left=KIND NAME" lines between survey=1 and end=ok.
+# Read-only. Runs as root.
+# If k3s is not installed, interfaces, mounts and processes belong to other software and are not reported.
+# $1: the VIP
 LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/sbin:/sbin
 left() { printf 'left=%s %s\n' "$1" "$2"; }

@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-# How it stands with what Hearth can put right. POSIX sh, reads only. Lines key=value between survey=1 and end=ok. Runs as root.
-# $1 the planned shared address   $2 the machine's own on the LAN
+# Reports the state of everything that Hearth can fix automatically, as key=value lines between survey=1 and end=ok.
+# POSIX sh. Read-only. Runs as root.
+# $1: the planned VIP   $2: the node's own LAN IP address
 LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/sbin:/sbin:/usr/local/bin
 say() { printf '%s=%s\n' "$1" "$(printf %s "$2" | tr '\n\t' '  ')"; }
 have() { command -v "$1" >/dev/null 2>&1; }
 echo survey=1
 
-# Who uses the machine for a cluster already. A unit that is started over and over is activating most of the time.
+# Detect a cluster that already uses this node. A unit in a restart loop is "activating" most of the time.
 for u in k3s k3s-agent; do
   case $(systemctl is-active "$u" 2>/dev/null) in active | activating | reloading | deactivating) say busy "$u" ;; esac
 done
@@ -23,12 +24,12 @@ if have timedatectl; then
   say time.ntp "$(timedatectl show -p NTP --value 2>/dev/null)"
   say time.synced "$(timedatectl show -p NTPSynchronized --value 2>/dev/null)"
 fi
-# When it was started, by its own clock: that moves when the clock is set.
+# The boot time according to the node's clock. It shifts when the clock is set.
 [ -r /proc/uptime ] && say time.started "$(echo "$(date +%s.%N) $(cat /proc/uptime)" | awk '{printf "%.2f", $1 - $2}')"
 
 if [ -f /sys/fs/cgroup/cgroup.controllers ]; then say cgroup.controllers "$(cat /sys/fs/cgroup/cgroup.controllers)"
 else say cgroup.controllers "$(awk '$4 == 1 {printf "%s ", $1}' /proc/cgroups 2>/dev/null)"; fi
-# What a Raspberry Pi's firmware gives to the kernel. In the second place there is a note where the file has moved to the first.
+# The kernel command line of a Raspberry Pi. If the file has moved to the first path, the second holds only a notice.
 for f in /boot/firmware/cmdline.txt /boot/cmdline.txt; do
   [ -f "$f" ] || continue
   say boot.file "$f"; say boot.mode "$(stat -c %a "$f")"; say boot.text "$(base64 < "$f" | tr -d '\n')"; say boot.date "$(date +%F)"
@@ -36,7 +37,7 @@ for f in /boot/firmware/cmdline.txt /boot/cmdline.txt; do
 done
 say boot.kernel "$(cat /proc/cmdline 2>/dev/null)"
 
-# Rules as the firewalls tell them. Of firewalld those that are set for good and in effect.
+# Firewall rules as each tool reports them. For firewalld, only rules that are both permanent and active.
 if have ufw && ufw status 2>/dev/null | grep -q '^Status: active'; then
   say fw.tool ufw
   ufw show added 2>/dev/null | sed -n 's/^ufw /fw.ufw=/p'

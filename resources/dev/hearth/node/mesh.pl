@@ -1,14 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-# Do the ports that a cluster needs work from node to node? All nodes run this at the same time: each listens for a moment on
-# its own ports and knocks on the others'. It ends as soon as all went well, after $limit seconds otherwise. Writes nothing.
-# Uses what Debian's perl-base has, which is on every Debian: no Time::HiRes.
-# ARGV: 0 callers to listen for, "proto:port:address ..."   1 where to knock, the same   2 largest packet of the interface, bytes
+# Tests the cluster's ports between nodes. All nodes run this script at the same time: each listens briefly on its own
+# ports and probes those of the others. It exits when all probes succeed, or after $limit seconds. It writes no files.
+# It uses only perl-base, which every Debian system has, so Time::HiRes is not available.
+# ARGV[0]: peers to listen for, as "proto:port:address ..."   ARGV[1]: targets to probe, in the same format
+# ARGV[2]: the MTU of the interface
 use strict; use warnings; use Socket; use IO::Select; use POSIX (); use Errno qw(EINPROGRESS EALREADY EISCONN);
 sub now { (POSIX::times())[0] / POSIX::sysconf(POSIX::_SC_CLK_TCK()) }
 my ($limit, $start) = (1.5, now);
 my %awaited = map { $_ => 1 } split ' ', $ARGV[0];
 my @knocks = map { my ($p, $n, $a) = split /:/; { id => "$a $p $n", proto => $p, port => $n, address => $a, answer => 'timeout' } } split ' ', $ARGV[1];
-my $full = 'm' x ($ARGV[2] - 28);   # IPv4 and UDP headers take 28
+my $full = 'm' x ($ARGV[2] - 28);   # the IPv4 and UDP headers take 28 bytes
 my ($busy, $sockets) = ('', IO::Select->new); my (%tcp, %udp, $out);
 print "survey=1\n";
 for my $own (keys %{{ map { join(':', (split /:/)[0, 1]) => 1 } keys %awaited }}) {
@@ -18,12 +19,12 @@ for my $own (keys %{{ map { join(':', (split /:/)[0, 1]) => 1 } keys %awaited }}
   if (bind($s, sockaddr_in($port, INADDR_ANY)) && ($proto eq 'udp' || listen($s, 32))) {
     $s->blocking(0); $sockets->add($s); ($proto eq 'tcp' ? $tcp{fileno $s} : $udp{fileno $s}) = $port;
   } else {
-    # Somebody has it, k3s perhaps: then others reach that, or find out that they do not.
+    # The port is in use, possibly by k3s. The other nodes then probe that listener instead.
     print "mesh.busy=$proto $port\n"; delete @awaited{grep { /^$own:/ } keys %awaited};
   }
 }
 socket($out, PF_INET, SOCK_DGRAM, getprotobyname 'udp') or die "socket: $!";
-setsockopt($out, 0, 10, pack('i', 2));   # IP_MTU_DISCOVER, IP_PMTUDISC_DO: never in pieces
+setsockopt($out, 0, 10, pack('i', 2));   # IP_MTU_DISCOVER, IP_PMTUDISC_DO: never fragment
 $out->blocking(0); $sockets->add($out);
 my %by = map { ("$_->{address} $_->{port}" => $_) } grep { $_->{proto} eq 'udp' } @knocks;
 my $again = 0;

@@ -1,11 +1,14 @@
-# Makes this server the only member of its cluster, by `k3s server --cluster-reset`.
-# $1 k3s's configuration, $2 the snapshot or nothing (then with what the server has), $3 the mark's path, $4 what the mark says in the end, $5 until then
+# Makes this server the only etcd member by running `k3s server --cluster-reset`.
+# $1: the k3s configuration file   $2: the snapshot, or empty to keep the server's current data
+# $3: the marker file   $4: the marker's content after the reset   $5: its content during the reset
 #
-# It runs in a unit of its own, so that a lost connection does not end it half way. Whoever asks again waits for it; a reset to something else
-# begins when it has ended. k3s puts the old data aside before it reads the snapshot, so there is a mark before k3s starts. Only when its log says
-# "membership has been reset" does the mark say $4; else the old data comes back and the mark goes, unless an earlier restore had left one. Without
-# a snapshot k3s changes the data in place, so that is copied first. Inside the unit: $6 k3s's log, $7 the folder db, $8 the old data's inode.
-# There are no braces after a dollar inside of it: systemd would fill them.
+# The reset runs in its own systemd unit, so that a lost SSH connection cannot interrupt it. A repeated call waits for the
+# running reset, and a different reset starts only after it has finished.
+# k3s moves the old data aside before it reads the snapshot, so the marker is written before k3s starts. The marker changes
+# to $4 only if the log contains "membership has been reset". Otherwise the old data is moved back and the marker is
+# removed, unless an earlier restore left it. Without a snapshot, k3s modifies the data in place, so it is copied first.
+# Additional arguments inside the unit: $6: the k3s log   $7: the db directory   $8: the inode of the old data
+# The unit's script must not use braces after a dollar sign, because systemd would expand them.
 u=hearth-cluster-reset
 l=${1%/*}/reset.log
 d=${3%/*}/db

@@ -1,22 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
-# What Hearth asks a node before it changes anything: one round trip, POSIX sh, nothing installed, nothing written but a
-# test file that is removed. Lines key=value between survey=1 and end=ok. Runs as root.
-# $1 the planned shared address   $2 addresses to look for, blank separated   $3 URLs to reach, blank separated
-# $4 the folder that k3s will live in   $5 "brief" for what it is, without what it can; "lan" for whom it sees, also without root
+# Gathers a node's facts in one round trip, before Hearth changes anything. POSIX sh. It installs nothing and writes only
+# temporary files, which it removes. Prints key=value lines between survey=1 and end=ok. Runs as root.
+# $1: the planned VIP   $2: IP addresses to probe, space-separated   $3: URLs to test, space-separated
+# $4: the k3s data directory   $5: "brief" to skip the performance tests, or "lan" to scan only the LAN (needs no root)
 LC_ALL=C; export LC_ALL
 given=$PATH
 PATH=$PATH:/usr/sbin:/sbin:/usr/local/bin
 say() { printf '%s=%s\n' "$1" "$(printf %s "$2" | tr '\n\t' '  ')"; }
 have() { command -v "$1" >/dev/null 2>&1; }
-# Its own addresses, and what it knows of the LAN.
+# Reports the node's IP addresses and what it knows about the LAN.
 own() {
   ip -o -4 addr show 2>/dev/null | awk '{d = "static"; for (i = 5; i <= NF; i++) if ($i == "dynamic") d = "dynamic"; print "net.address=" $2, $4, d}'
   ip -o link show 2>/dev/null | awk '{n = $2; sub(":$", "", n); sub("@.*", "", n); m = ""; l = ""; for (i = 3; i < NF; i++) {if ($i == "mtu") m = $(i + 1); if ($i == "link/ether") l = $(i + 1)} if (l != "") print "net.link=" n, l, m}'
 }
 lan() {
-  # The whole table, with the seconds since each answered; machines that are known not to answer are left out.
+  # The whole neighbor table, with the seconds since each entry was confirmed. Unreachable entries are omitted.
   ip -4 -s neigh show 2>/dev/null | awk '$NF != "FAILED" && $NF != "INCOMPLETE" {m = ""; s = "-"; for (i = 1; i < NF; i++) {if ($i == "lladdr") m = $(i + 1); if ($i == "used" && split($(i + 1), u, "/") == 3) s = u[2]} if (m != "") print "net.seen=" $1, m, s}'
-  # Which server gave which address: systemd-networkd, dhclient (the last block counts), NetworkManager, dhcpcd.
+  # DHCP leases and their servers, from systemd-networkd, dhclient (the last block is current), NetworkManager and dhcpcd.
   for f in /run/systemd/netif/leases/*; do
     [ -r "$f" ] && awk -F= '$1 == "ADDRESS" {a = $2} $1 == "SERVER_ADDRESS" {s = $2} END {if (a != "" && s != "") print "net.lease=" a, s}' "$f"
   done
@@ -34,7 +34,7 @@ say time.now "$(date +%s.%N)"
 say sudo.path "$given"
 
 if [ "${5:-}" = lan ]; then
-  # A packet to a port that nobody has makes the kernel ask who has the address; an answer may take a sleeping phone a second.
+  # A packet to an unused port triggers an ARP request. A sleeping phone may take a second to reply.
   [ -n "$2" ] && have bash && bash -c 'for a; do echo > "/dev/udp/$a/9"; done' lan $2 2>/dev/null && sleep 2
   own; lan; echo end=ok; exit 0
 fi
@@ -44,15 +44,15 @@ work=$(mktemp -d) || { say shell.tmp no; say os.readonly "${TMPDIR:-/tmp}"; echo
 trap 'rm -rf "$work"' EXIT
 say shell.tmp yes
 
-# Slow things first, side by side.
-# The second ping is for one that knows no fractions of a second, and not for an address that is silent.
+# Start the slow checks first, in parallel.
+# The second ping is a fallback for versions without fractional intervals. It is not a retry for an unreachable address.
 pings() { ping -c 3 -i 0.2 -W 1 "$1" || { ! grep -q 'packet loss' "$work/ping.$1" && ping -c 1 -W 1 "$1"; }; }
 for a in $2; do
   { ip neigh flush to "$a" >/dev/null 2>&1; pings "$a" > "$work/ping.$a" 2>/dev/null && echo "$a" > "$work/pong.$a"; } &
 done
 for u in $3; do
   { if have curl; then c=$(curl -s -o /dev/null -m 5 -w '%{http_code}' "$u"); r=$?
-    elif have wget; then wget -q -T 5 -O /dev/null "$u"; r=$?; c=$r; case $r in 6 | 8) r=0 ;; esac # 6: asked who we are, as registries do; 8: any other error that a server sends
+    elif have wget; then wget -q -T 5 -O /dev/null "$u"; r=$?; c=$r; case $r in 6 | 8) r=0 ;; esac # 6: authentication required, as registries respond; 8: any other error response
     else r=127; c=none; fi
     echo "$u $r ${c:-000}" > "$work/out.$(printf %s "$u" | tr -c 'A-Za-z0-9' _)"; } &
 done
@@ -84,14 +84,14 @@ systemctl show -p Id,LoadState,ActiveState k3s k3s-agent 2>/dev/null | awk -F= '
 [ -f /etc/rancher/k3s/config.yaml ] && say old.config "$(awk '/^# hearth-cluster: / {print $3; f = 1; exit} END {if (!f) print "foreign"}' /etc/rancher/k3s/config.yaml)"
 [ -f /etc/rancher/k3s/config.yaml ] && say old.name "$(awk '$1 == "node-name:" {gsub(/"/, "", $2); print $2; exit}' /etc/rancher/k3s/config.yaml)"
 [ -f /etc/rancher/k3s/config.yaml ] && say old.election "$(sed -n '/^ *#/d; s/.*election-timeout=\([0-9]\{1,6\}\).*/\1/p' /etc/rancher/k3s/config.yaml | head -n 1)"
-# Where etcd's data was put aside, snapshots are left.
+# Test for the data itself, because snapshots remain in the db directory after the etcd data is moved aside.
 { [ -d /var/lib/rancher/k3s/server/db/etcd ] || [ -e /var/lib/rancher/k3s/server/db/state.db ]; } && say old.data server
-# With which etcd was last started: its members know it by that.
+# The IP address that etcd last started with. The other members know it by that address.
 f=/var/lib/rancher/k3s/server/db/etcd/config
 [ -f "$f" ] && say old.address "$(awk '$1 == "advertise-client-urls:" {gsub(/https:\/\/|:2379.*/, "", $2); print $2; exit}' "$f")"
 [ -d /var/lib/rancher/k3s/server/db/etcd/member/wal ] && say old.data etcd
 [ -d /var/lib/rancher/k3s/agent ] && say old.data agent
-# Who signs this cluster's certificates: the same file that k3s's tokens have the sum of.
+# The cluster's CA certificate. k3s tokens contain the checksum of this file.
 for f in /var/lib/rancher/k3s/server/tls/server-ca.crt /var/lib/rancher/k3s/agent/server-ca.crt; do
   [ -s "$f" ] && { say old.authority "$(sha256sum "$f" | cut -d ' ' -f 1)"; break; }
 done
@@ -100,11 +100,11 @@ for k in net.ipv4.ip_forward fs.inotify.max_user_instances fs.inotify.max_user_w
   f=/proc/sys/$(printf %s "$k" | tr . /); [ -r "$f" ] && say os.sysctl "$k $(cat "$f")"
 done
 
-# What a node is, without what it can: neither its disk nor its processor is tried.
+# Brief mode skips the disk and CPU tests.
 [ "${5:-}" = brief ] && { echo end=ok; exit 0; }
 
 [ -f /etc/rancher/node/password ] && say old.nodepassword yes
-# Not /sys/class/net: in a container that may be the host's.
+# Avoid /sys/class/net, which in a container may show the host's interfaces.
 for d in cni0 flannel.1 kube-ipvs0; do ip link show dev "$d" >/dev/null 2>&1 && say old.cni "$d"; done
 n=$(iptables-save 2>/dev/null | grep -c '^:KUBE-'); [ "${n:-0}" -gt 0 ] && say old.cni "$n KUBE- chains"
 for u in kubelet microk8s snap.microk8s.daemon-kubelite k0scontroller k0sworker rke2-server rke2-agent docker; do
@@ -126,10 +126,11 @@ for m in overlay br_netfilter nf_conntrack vxlan; do
   else s=missing; fi
   say os.module "$m $s"
 done
-# k3s's own list of what it cannot do without (k3s check-config; less IPVS, which its kube-proxy does not use), where the kernel tells of its configuration.
+# If the kernel configuration is available, check the options that "k3s check-config" requires, except IPVS, which the
+# kube-proxy of k3s does not use.
 { zcat /proc/config.gz 2>/dev/null || cat "/boot/config-$(uname -r)" "/lib/modules/$(uname -r)/config" 2>/dev/null; } > "$work/kconfig"
 if [ -s "$work/kconfig" ]; then
-  # iptables' own tables. Newer kernels are built without them (Raspberry Pi OS): iptables then keeps its rules in nftables.
+  # Legacy iptables tables. Newer kernels (Raspberry Pi OS) omit them, and iptables then stores its rules in nftables.
   t="IP_NF_FILTER IP_NF_NAT IP_NF_TARGET_MASQUERADE"; [ "$(grep -cE '^CONFIG_(NF_TABLES|NFT_COMPAT)=[ym]' "$work/kconfig")" = 2 ] && t=
   n=; for o in NAMESPACES NET_NS PID_NS IPC_NS UTS_NS CGROUPS CGROUP_PIDS CGROUP_CPUACCT CGROUP_DEVICE CGROUP_FREEZER CGROUP_SCHED CPUSETS MEMCG \
       SECCOMP KEYS VETH BRIDGE BRIDGE_NETFILTER $t IP_NF_TARGET_REJECT NETFILTER_XT_MATCH_ADDRTYPE \
@@ -149,19 +150,19 @@ if systemctl is-active -q NetworkManager 2>/dev/null; then
     | grep -q '^[[:space:]]*unmanaged-devices[[:space:]]*=.*\(cni\|flannel\)' && n=unmanaged
   say os.nm "$n"
 fi
-# Who holds dpkg's locks; fuser is not everywhere, the kernel's list is. Waiting ones (->) do not count.
+# Find the holders of the dpkg locks in the kernel's lock list, because fuser may be missing. Waiters (->) are ignored.
 for f in /var/lib/dpkg/lock-frontend /var/lib/dpkg/lock; do
   i=$(stat -c %i "$f" 2>/dev/null) || continue
   p=$(awk -v i="$i" '$2 != "->" {n = split($6, a, ":"); if (a[n] == i) {print $5; exit}}' /proc/locks 2>/dev/null)
   [ -n "$p" ] && { say os.dpkg "$(cat "/proc/$p/comm" 2>/dev/null || echo "process $p")"; break; }
 done
-# Rules in both of iptables' backends. Where no table of the old one is loaded its tool is not asked: asking would load them.
+# Check both iptables backends. The legacy tool runs only if a legacy table is loaded, because running it would load them.
 if [ -s /proc/net/ip_tables_names ] && have iptables-legacy-save && have iptables-nft-save; then
   l=$(iptables-legacy-save 2>/dev/null | grep -c '^-A'); n=$(iptables-nft-save 2>/dev/null | grep -c '^-A')
   [ "${l:-0}" -gt 0 ] && [ "${n:-0}" -gt 0 ] && say os.iptables-mix "$l legacy, $n nft"
 fi
 [ -e /run/reboot-required ] && say os.reboot yes
-# What a laptop does when its lid is closed. The second counts where it is set: a server is plugged in.
+# What closing a laptop lid does. The second setting takes precedence if set, because a server is on external power.
 if ls /proc/acpi/button/lid/*/state >/dev/null 2>&1; then
   for p in HandleLidSwitch HandleLidSwitchExternalPower; do
     say os.lid "$p $(busctl get-property org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager "$p" 2>/dev/null | cut -d '"' -f 2)"
@@ -173,15 +174,15 @@ if have timedatectl; then say time.synced "$(timedatectl show -p NTPSynchronized
 say res.disk "$(df -PkT "$disk" 2>/dev/null | awk 'NR == 2 {print $5, $3, $2}') $disk"
 [ -r /sys/module/zfs/version ] && say res.zfs "$(cat /sys/module/zfs/version)"
 d=$(df -Pk "$disk" 2>/dev/null | awk 'NR == 2 {print $1}')
-# The disks that a partition or a volume is on: they alone know what they hang on.
+# The disks behind the partition or volume. Only disks report their transport, such as USB.
 case $d in /dev/*) have lsblk && lsblk -snlo TYPE,NAME,TRAN,RM "$d" 2>/dev/null | sed -n 's/^disk */res.media=/p' ;; esac
 say res.inodes "$(df -Pi "$disk" 2>/dev/null | awk 'NR == 2 {sub("%", "", $5); print $5}')"
 
 for d in /sys/class/net/*; do [ -d "$d/wireless" ] && say net.wireless "$(basename "$d")"; done
 for d in /sys/class/net/*; do s=$(cat "$d/speed" 2>/dev/null); [ "${s:-0}" -gt 0 ] 2>/dev/null && [ -e "$d/device" ] && say net.speed "$(basename "$d") $s $(cat "$d/duplex" 2>/dev/null)"; done
-# Where k3s looks when it does not like the name servers of /etc/resolv.conf.
+# The fallback file that k3s uses if the DNS servers in /etc/resolv.conf are unusable.
 awk '$1 == "nameserver" {print "net.resolved=" $2}' /run/systemd/resolve/resolv.conf 2>/dev/null
-# Proxies as services get them; a password in one stays where it is.
+# The proxy settings that services receive. Passwords are masked, so that they do not leave the node.
 { cat /etc/environment /etc/systemd/system/k3s.service.env 2>/dev/null; systemctl show-environment 2>/dev/null; } | tr -d "\"'" \
   | sed -n -e 's/^export //' -e 's#^\([A-Za-z_]*=\([A-Za-z0-9+.-]*://\)\{0,1\}\).*@#\1#' -e 's/^\([Hh][Tt][Tt][Pp][Ss]*_[Pp][Rr][Oo][Xx][Yy]\)=\(.\)/net.proxy=\2/p' -e 's/^[Nn][Oo]_[Pp][Rr][Oo][Xx][Yy]=/net.noproxy=/p' | sort -u
 if have ss; then
@@ -189,10 +190,10 @@ if have ss; then
 fi
 systemctl is-active -q firewalld 2>/dev/null && say net.firewall firewalld
 have ufw && ufw status 2>/dev/null | grep -q '^Status: active' && say net.firewall ufw
-# One that is kept by hand: a chain that drops whatever no rule lets in. The others have such chains too, and look after them.
+# Detect a manually managed firewall: a chain that drops by default. ufw and firewalld manage their own such chains.
 if ! systemctl is-active -q firewalld 2>/dev/null && ! { have ufw && ufw status 2>/dev/null | grep -q '^Status: active'; }; then
   iptables -S INPUT 2>/dev/null | awk '/^-P INPUT DROP/ || /^-A INPUT -j (DROP|REJECT)/ {print "net.byhand=iptables"; exit}'
-  # Tables of IPv6 alone, as Docker makes them, are in nobody's way: the cluster speaks IPv4.
+  # IPv6-only tables, such as those that Docker creates, are ignored because the cluster uses IPv4.
   nft list ruleset 2>/dev/null | awk '$1 == "table" {t = $2 " " $3} $1 == "chain" {c = $2; h = ""}
     $1 == "type" && / hook (input|forward) / {h = / hook input / ? "input" : "forward"; d = /policy drop/; next}
     $1 == "}" {if (h != "" && d && t != "ip filter" && t !~ /^ip6 /) print "net.byhand=" t, c, h; h = ""; next}
@@ -203,7 +204,7 @@ fi
 wait
 for f in "$work"/pong.*; do [ -e "$f" ] && say net.pong "$(cat "$f")"; done
 for a in $2; do
-  # Lost packets in per cent and the mean time: "3 received, 0% packet loss" and "rtt min/avg/max/mdev = 0.2/0.3/0.4/0.1 ms".
+  # Parse the packet loss and mean round-trip time from "3 received, 0% packet loss" and "rtt min/avg/max/mdev = 0.2/0.3/0.4/0.1 ms".
   p=$(awk '/packet loss/ {for (i = 1; i <= NF; i++) if ($i ~ /%$/) l = $i} /min\/avg\/max/ {split($0, h, "= "); split(h[2], t, "/"); r = t[2]} END {sub("%", "", l); if (r != "") print int(l + 0.5), r}' "$work/ping.$a" 2>/dev/null)
   [ -n "$p" ] && say net.ping "$a $p"
   m=$(ip neigh show "$a" 2>/dev/null | awk '{for (i = 1; i < NF; i++) if ($i == "lladdr") print $(i + 1)}' | head -n 1)

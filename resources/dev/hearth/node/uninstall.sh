@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
-# Takes k3s and what Hearth wrote off a node. May be cut short anywhere and run again: the service can start no more before its data
-# goes, and the files that say whose node it is go last. Runs as root.
-# $1 the shared address   $2 halt: ends k3s and its pods, keeps all files; all: removes them too
+# Removes k3s and Hearth's files from a node. It can be interrupted and rerun at any point: the service is disabled before
+# its data is deleted, and the files that identify the node's cluster are deleted last. Runs as root.
+# $1: the VIP   $2: "halt" stops k3s and its pods but keeps all files; "all" also removes the files
 LC_ALL=C; export LC_ALL
 PATH=$PATH:/usr/sbin:/sbin
 for u in k3s k3s-agent; do systemctl disable "$u" 2>/dev/null; done
@@ -23,7 +23,7 @@ if [ -n "$ours" ]; then
   for s in k3s k3s-agent; do
     [ -x "/usr/local/bin/$s-uninstall.sh" ] && "/usr/local/bin/$s-uninstall.sh" >/dev/null 2>&1
   done
-  # what those scripts would have done, where one of them was cut short
+  # Finish the work of those scripts in case one of them was interrupted.
   for d in cni0 flannel.1 flannel-v6.1 flannel-wg flannel-wg-v6 kube-ipvs0; do ip link delete "$d" 2>/dev/null; done
   for v in iptables ip6tables; do
     if command -v "$v-save" >/dev/null && "$v-save" 2>/dev/null | grep -qE '^:(KUBE-|CNI-|FLANNEL)'; then
@@ -32,7 +32,7 @@ if [ -n "$ours" ]; then
   done
   rm -rf /run/k3s /run/flannel /var/lib/cni
   rm -rf /var/lib/kubelet 2>/dev/null || find /var/lib/kubelet -mindepth 1 -delete
-  # the kubelet's, of every pod that ever was here; k3s's own scripts leave them
+  # The kubelet's files for every pod that ever ran here. The k3s scripts leave them behind.
   rm -rf /var/log/pods /var/log/containers
   for u in k3s k3s-agent; do rm -f "/etc/systemd/system/$u.service" "/etc/systemd/system/$u.service.env"; rm -rf "/run/systemd/system/$u.service.d"; done
   systemctl daemon-reload
@@ -41,11 +41,11 @@ if [ -n "$ours" ]; then
   rm -rf /etc/rancher/k3s
   rm -f /etc/rancher/node/password
   rmdir /etc/rancher/node /etc/rancher /var/lib/rancher 2>/dev/null
-  # the kubelet's folder for volume plugins (its --volume-plugin-dir); somebody's plugins stay
+  # The kubelet's --volume-plugin-dir. Plugins that others installed are kept.
   rmdir -p /usr/libexec/kubernetes/kubelet-plugins/volume/exec 2>/dev/null
   rmdir /run/containerd /run/netns 2>/dev/null
 fi
-# Rules of ufw that bear Hearth's name; it deletes none with another comment.
+# Delete the ufw rules with Hearth's comment. ufw does not delete rules with a different comment.
 if command -v ufw >/dev/null; then
   ufw show added 2>/dev/null | sed -n "s/^ufw \(allow from .*\) comment 'Hearth'\$/\1/p" | while read -r r; do ufw delete $r comment Hearth </dev/null >/dev/null 2>&1; done
 fi

@@ -1,11 +1,11 @@
-# ---- What the sections below are made of ------------------------------------------------------------------------------
+# ---- Helper functions -------------------------------------------------------------------------------------------------
 
-stop() { # WORDS: says why, and ends
+stop() { # MESSAGE: prints the message and exits
   printf '\n%s\n' "$*" >&2
   exit 1
 }
 
-leave() { # ends ssh's connections, and removes what was kept for the run
+cleanup() { # closes the SSH connections and removes the temporary files
   local host
   for host in $(ssh_settings | awk '$1 == "Host" {print $2}'); do
     ssh -F "$work/ssh_config" -O exit "$host" 2>/dev/null || true
@@ -13,17 +13,17 @@ leave() { # ends ssh's connections, and removes what was kept for the run
   rm -rf "$work"
 }
 
-section() { # STEP WORDS
+section() { # STEP TITLE
   printf '\n==> %s: %s\n' "$1" "$2"
 }
 
-ask() { # VARIABLE WORDS: a secret, from the keyboard
+ask() { # VARIABLE PROMPT: reads a secret without echoing it
   printf '%s: ' "$2" >&2
-  IFS= read -rs "$1" || stop "nobody is there to answer"
+  IFS= read -rs "$1" || stop "Cannot read the answer: standard input is closed"
   printf '\n' >&2
 }
 
-quoted() { # WORD...: as one line that every shell reads back as it was: quotes and backslashes stand outside of the quotes
+quoted() { # WORD...: quotes the words for any shell; quotes and backslashes are escaped outside the quoted parts
   local word part line
   for word in "$@"; do
     line=
@@ -38,35 +38,35 @@ quoted() { # WORD...: as one line that every shell reads back as it was: quotes 
 }
 
 nodes=()
-rights=()     # how to become root on each: root, sudo, password
+rights=()     # how to become root on each node: root, sudo or password
 passwords=()
-password=     # the last one that was right
+password=     # the last accepted sudo password
 at=
 
-place() { # NODE: sets at
+select_node() { # NODE: sets $at to the node's index
   for at in "${!nodes[@]}"; do
     if [ "${nodes[at]}" = "$1" ]; then return; fi
   done
-  stop "$1 was not entered"
+  stop "Not connected to $1"
 }
 
-to() { # NODE LINE: over ssh, whose settings are above
+to() { # NODE LINE: runs a command line over SSH
   ssh -F "$work/ssh_config" "$1" "$2"
 }
 
-enter() { # NODE: proves that it answers with the key that is known, and that commands run as root there
+connect() { # NODE: verifies the host key and that commands can run as root
   local tries=0 way=password given=
   if [ "$(to "$1" 'id -u' </dev/null)" = 0 ]; then
     way=root
   elif to "$1" 'sudo -n true' </dev/null 2>/dev/null; then
     way=sudo
   else
-    to "$1" true </dev/null || stop "ssh does not get into $1; what it says is above"
-    # asked for each machine: one that somebody has taken over must not be sent the others' password
+    to "$1" true </dev/null || stop "SSH login to $1 failed. See the error above."
+    # Ask for each node, so that a compromised node does not receive the password of the others.
     until [ -n "$given" ] && printf '%s\n' "$given" | to "$1" "sudo -k -S -p '' -- true" 2>/dev/null; do
-      if [ "$tries" -eq 3 ]; then stop "sudo on $1 takes none of these passwords"; fi
+      if [ "$tries" -eq 3 ]; then stop "sudo on $1 rejected the password three times"; fi
       tries=$((tries + 1))
-      ask given "sudo's password on $1${password:+ (Enter: as before)}"
+      ask given "sudo password for $1${password:+ (Enter reuses the previous one)}"
       given=${given:-$password}
     done
     password=$given
@@ -76,46 +76,46 @@ enter() { # NODE: proves that it answers with the key that is known, and that co
   passwords+=("$given")
 }
 
-feed() { # NODE WORD...: a command as root; standard input is its own
+feed() { # NODE WORD...: runs a command as root and passes standard input to it
   local node=$1 line
   shift
   line="env LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin $(quoted "$@")"
-  place "$node"
+  select_node "$node"
   case ${rights[at]} in
     root) to "$node" "$line" ;;
     sudo) to "$node" "sudo -n -- $line" ;;
-    # -k: a password that sudo does not ask for would be the first line of the command's input
+    # -k makes sudo always read the password. Otherwise it could become the first line of the command's input.
     password) { printf '%s\n' "${passwords[at]}" && cat; } | to "$node" "sudo -k -S -p '' -- $line" ;;
   esac
 }
 
-on() { # NODE WORD...: a command as root, without input
+on() { # NODE WORD...: runs a command as root without input
   feed "$@" </dev/null
 }
 
-run() { # NODE COMMAND WORD...: one of the commands above
+run() { # NODE COMMAND WORD...: runs one of the node commands defined above
   local node=$1 command=$2
   shift 2
   on "$node" sh -c "${!command}" hearth "$@"
 }
 
-wait_for() { # SECONDS WHAT COMMAND...: asks until the command ends well
+wait_for() { # SECONDS DESCRIPTION COMMAND...: retries the command until it succeeds
   local end=$((SECONDS + $1)) what=$2
   shift 2
   until "$@" >"$work/answer" 2>&1; do
     if [ "$SECONDS" -ge "$end" ]; then
       cat "$work/answer" >&2
-      stop "waited in vain: $what"
+      stop "Timed out waiting until $what"
     fi
     sleep 2
   done
 }
 
-contents() { # NODE PATH: a file; nothing when it is not there
+contents() { # NODE PATH: prints a file, or nothing if it does not exist
   run "$1" read_file "$2" || [ $? -eq 44 ]
 }
 
-put() { # NODE PATH MODE: standard input, as a file; one that is the same stays
+put() { # NODE PATH MODE: writes standard input to a file, unless the file already has that content
   local text there
   IFS= read -r -d '' text || true
   there=$(contents "$1" "$2")
@@ -123,40 +123,40 @@ put() { # NODE PATH MODE: standard input, as a file; one that is the same stays
   printf %s "$text" | feed "$1" sh -c "$write_file" hearth "$2" "$3" "$(printf %s "$text" | wc -c | tr -d ' ')"
 }
 
-setting() { # KEY VALUE: a line of k3s's configuration that is known only now
+setting() { # KEY VALUE: prints a k3s configuration line whose value is known only at run time
   printf '%s: "%s"\n' "$1" "$2"
 }
 
-mine() { # NODE CLUSTER: nothing of k3s is there that somebody else made
+check_owner() { # NODE CLUSTER: fails if the node has a k3s installation from another cluster
   local config first
   config=$(contents "$1" "$k3s_config")
   first=${config%%$'\n'*}
   if [ -z "$config" ] && on "$1" test ! -e "$k3s_data"; then return; fi
-  [ "$first" = "# hearth-cluster: $2" ] || stop "$1 has a k3s that is not of the cluster $2"
+  [ "$first" = "# hearth-cluster: $2" ] || stop "$1 has a k3s installation that does not belong to the cluster $2"
 }
 
-begun() { # NODE: whether it has a cluster's data; who does not answer may have it
+has_cluster_data() { # NODE: exits if the node does not respond, because it might have data
   local found
   found=$(on "$1" sh -c 'if [ -d "$1" ]; then echo data; else echo none; fi' hearth "$k3s_data/server/db") || true
   case $found in
     data) return 0 ;;
     none) return 1 ;;
-    *) stop "$1 does not say whether it has a cluster's data" ;;
+    *) stop "Cannot determine whether $1 has cluster data" ;;
   esac
 }
 
-begins_only() { # FIRST SERVER...: a cluster that begins twice is two clusters
+check_cluster_init() { # FIRST SERVER...: fails if initializing the first server would create a second cluster
   local first=$1 server
-  if begun "$first"; then return; fi
+  if has_cluster_data "$first"; then return; fi
   for server in "$@"; do
-    if begun "$server"; then stop "$server has the cluster and $first has not: bring it back with hearth"; fi
+    if has_cluster_data "$server"; then stop "$server has cluster data but $first does not. Run hearth apply to rejoin $first."; fi
   done
 }
 
-unused() { # NODE ADDRESS: nobody on the LAN answers for it
+check_ip_unused() { # NODE ADDRESS: fails if a device on the LAN uses the IP address
   local mac
   mac=$(run "$1" neighbour "$2")
-  [ -z "$mac" ] || stop "$2 is taken: $mac answers"
+  [ -z "$mac" ] || stop "The IP address $2 is already in use by $mac"
 }
 
 arch() { # NODE
@@ -165,30 +165,30 @@ arch() { # NODE
   case $machine in
     x86_64 | amd64) echo amd64 ;;
     aarch64 | arm64) echo arm64 ;;
-    *) stop "k3s is not made for $1's $machine" ;;
+    *) stop "$1 has an unsupported architecture: $machine" ;;
   esac
 }
 
-interface_name() { # NODE NAME: one that Linux gives; it gets into a line of sed, which would run more than a name
+interface_name() { # NODE NAME: validates an interface name, because it is later used in a sed expression
   local name='^[A-Za-z0-9_][A-Za-z0-9_.-]{0,14}$'
-  [[ $2 =~ $name ]] || stop "$1 has an interface with an impossible name: $(printf %q "$2")"
+  [[ $2 =~ $name ]] || stop "$1 has an interface with an invalid name: $(printf %q "$2")"
   printf %s "$2"
 }
 
 interface_of() { # NODE ADDRESS
   local found
   found=$(on "$1" ip -o -4 addr show | awk -v address="$2" '{split($4, part, "/"); if (part[1] == address && !seen++) print $2}')
-  [ -n "$found" ] || stop "no interface of $1 has $2"
+  [ -n "$found" ] || stop "No interface on $1 has the IP address $2"
   interface_name "$1" "$found"
 }
 
-default_route() { # NODE: the interface of the one that counts
+default_route() { # NODE: prints the interface of the preferred default route
   local found
   found=$(on "$1" ip -o -4 route show default | awk '{for (i = 2; i < NF; i++) if ($i == "dev" && !seen++) print $(i + 1)}') || return
   if [ -n "$found" ]; then interface_name "$1" "$found"; fi
 }
 
-limits() { # NODE PATH MARK KEY LEAST...: raises what is too low
+raise_limits() { # NODE PATH HEADER KEY MINIMUM...: raises sysctl values that are below their minimum
   local node=$1 path=$2 mark=$3 now lines=
   shift 3
   while [ $# -gt 0 ]; do
@@ -202,32 +202,32 @@ limits() { # NODE PATH MARK KEY LEAST...: raises what is too low
   fi
 }
 
-sum_of() { # FILE: its SHA-256
+sha256_of() { # FILE
   { sha256sum "$1" 2>/dev/null || shasum -a 256 "$1"; } | cut -d ' ' -f 1
 }
 
-fetch() { # FILE URL SHA256: downloads on this computer; - for a sum that nobody publishes
+fetch() { # FILE URL SHA256: downloads to this computer; SHA256 is - if no checksum is published
   local found
   if [ ! -e "$work/$1" ]; then curl -fL --retry 3 -o "$work/$1.part" "$2"; mv "$work/$1.part" "$work/$1"; fi
-  found=$(sum_of "$work/$1")
+  found=$(sha256_of "$work/$1")
   case $3 in
-    -) printf 'sha256 of %s: %s; nobody publishes one\n' "$2" "$found" ;;
+    -) printf 'sha256 of %s: %s (not verified: no checksum is published)\n' "$2" "$found" ;;
     "$found") ;;
-    *) stop "$2 has the sha256 $found and should have $3" ;;
+    *) stop "Checksum mismatch for $2: expected sha256 $3, got $found" ;;
   esac
 }
 
-listed() { # LIST NAME: the sum of a file in a release's own list of sums, which is downloaded
+published_sha256() { # URL NAME: downloads a release's checksum list and prints the entry for a file
   local list found
   list=$(curl -fL --retry 3 "$1")
   found=$(printf '%s\n' "$list" | awk -v name="$2" '{sub(/^[*]/, "", $2); if ($2 == name && !seen++) print $1}')
-  [ -n "$found" ] || stop "$1 has no sum of $2"
+  [ -n "$found" ] || stop "$1 has no checksum for $2"
   printf %s "$found"
 }
 
-upload() { # NODE FILE PATH MODE: what was fetched; it is summed on the node before it takes its place
+upload() { # NODE FILE PATH MODE: uploads a downloaded file and verifies its checksum before moving it into place
   local sum there
-  sum=$(sum_of "$work/$2")
+  sum=$(sha256_of "$work/$2")
   there=$(run "$1" sum_file "$3" || [ $? -eq 44 ])
   if [ "$there" = "$sum" ]; then return; fi
   feed "$1" sh -c 'set -eu
@@ -244,43 +244,43 @@ installed() { # NODE UNIT
   on "$1" systemctl is-enabled --quiet "$2" 2>/dev/null
 }
 
-agent_password() { # SERVER: what agents join with: the cluster's own, a new one where it has none
+agent_password() { # SERVER: prints the cluster's agent token, or a new one if there is none
   local kept
   kept=$(contents "$1" "$k3s_config" | sed -n 's/^agent-token: "\(.*\)"$/\1/p')
   if [ -z "$kept" ]; then kept=$(head -c 16 /dev/urandom | od -An -v -tx1 | tr -d ' \n'); fi
   printf %s "$kept"
 }
 
-k3s_token() { # SERVER: what servers join with
+k3s_token() { # SERVER: prints the server token
   local token
   token=$(contents "$1" "$k3s_token_file")
-  [ -n "$token" ] || stop "$1 has no token"
+  [ -n "$token" ] || stop "$1 has no k3s server token"
   printf %s "$token"
 }
 
-kubectl() { # WORD...: on the first server, without input
+kubectl() { # WORD...: runs kubectl on the first server without input
   on "$first" k3s kubectl "$@"
 }
 
-member() { # NODE KIND: whether it is Ready, and a voter of etcd when it is a server
+member() { # NODE KIND: succeeds if the node is Ready and, for a server, a voting etcd member
   local true
   true=" $(kubectl get node "$1" -o 'jsonpath={range .status.conditions[?(@.status=="True")]}{.type} {end}')" || return 1
   case $true in *' Ready '*) ;; *) return 1 ;; esac
   case $2$true in agent* | *' EtcdIsVoter '*) ;; *) return 1 ;; esac
 }
 
-apply() { # NAME SECONDS [VARIABLE VALUE]: the objects that stand below under that name
+apply() { # NAME SECONDS [VARIABLE VALUE]: applies the manifests that objects_NAME prints
   local name=$1 seconds=$2
   shift 2
-  wait_for "$seconds" "the API takes the objects of $name" apply_once "$name" "$@"
+  wait_for "$seconds" "the API server accepts the manifests of $name" apply_once "$name" "$@"
 }
 
-apply_once() { # NAME [VARIABLE VALUE]: with the value in the place of $VARIABLE
+apply_once() { # NAME [VARIABLE VALUE]: replaces $VARIABLE with the value
   { if [ $# -eq 3 ]; then "objects_$1" | sed "s|[$]$2|$3|g"; else "objects_$1"; fi; } |
     feed "$first" k3s kubectl apply --server-side --field-manager="$field_manager" --force-conflicts -f -
 }
 
-admitted() { # NAME: whether the webhook of a component takes an object of its kind; nothing is kept
+admitted() { # NAME: succeeds if the admission webhook accepts a test object in a dry run
   "objects_$1" | feed "$first" k3s kubectl apply --server-side --dry-run=server --field-manager="$field_manager" --force-conflicts -f -
 }
 
@@ -288,7 +288,7 @@ rolled_out() { # SECONDS NAMESPACE KIND/NAME
   kubectl -n "$2" rollout status "$3" --timeout="${1}s"
 }
 
-ready() { # SECONDS NAMESPACE KIND/NAME: - for what has no namespace
+ready() { # SECONDS NAMESPACE KIND/NAME: NAMESPACE is - for a cluster-scoped object
   local namespace=()
   if [ "$2" != - ]; then namespace=(-n "$2"); fi
   kubectl ${namespace[@]+"${namespace[@]}"} wait --for=condition=Ready "$3" --timeout="${1}s"
@@ -298,23 +298,23 @@ has_address() { # NAMESPACE SERVICE ADDRESS
   [ "$(kubectl -n "$1" get service "$2" -o 'jsonpath={.status.loadBalancer.ingress[*].ip}')" = "$3" ]
 }
 
-secret() { # NAMESPACE NAME KEY: standard input, as a Secret that Sealed Secrets may take over
+secret() { # NAMESPACE NAME KEY: stores standard input in a Secret that Sealed Secrets may later manage
   local value
   value=$(base64 | tr -d '\n')
   printf '{"apiVersion": "v1", "kind": "Secret", "metadata": {"namespace": "%s", "name": "%s", "annotations": {"sealedsecrets.bitnami.com/managed": "true"}}, "data": {"%s": "%s"}}\n' \
     "$1" "$2" "$3" "$value" | feed "$first" k3s kubectl apply --server-side --field-manager="$field_manager-script" -f -
 }
 
-kubeconfig_data() { # KEY KUBECONFIG: of the first server's; base64 alone
+kubeconfig_data() { # KEY KUBECONFIG: prints a field of the first server's kubeconfig, which must be Base64
   local found base64='^[A-Za-z0-9+/=]+$'
   found=$(printf '%s\n' "$2" | sed -n "s/^ *$1: *//p")
-  [[ $found =~ $base64 ]] || stop "the kubeconfig of $first has no $1"
+  [[ $found =~ $base64 ]] || stop "The kubeconfig of $first has no $1"
   printf %s "$found"
 }
 
-keep_kubeconfig() { # FILE NAME SERVER: on this computer, for its owner alone; another one that is there is put aside
+keep_kubeconfig() { # FILE NAME SERVER: saves the kubeconfig with mode 0600; a different existing file becomes FILE.before
   local theirs authority certificate key text
-  # nothing else of it: kubectl would run programs that a kubeconfig names
+  # Copy only the credentials, because a kubeconfig can make kubectl run arbitrary programs.
   theirs=$(contents "$first" "$k3s_kubeconfig")
   authority=$(kubeconfig_data certificate-authority-data "$theirs")
   certificate=$(kubeconfig_data client-certificate-data "$theirs")

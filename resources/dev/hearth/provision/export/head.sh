@@ -1,27 +1,28 @@
 #!/usr/bin/env bash
 #
-# {cluster}: a k3s cluster, as Hearth {version} builds it. Written on {date} from the plan.
+# Builds the k3s cluster {cluster}. Generated from its plan by Hearth {version} on {date}.
 #
-# What it builds
+# Cluster
 {nodes}
-#   {vip} is the API's shared address, carried by kube-vip.
+#   {vip} is the control-plane virtual IP (VIP), managed by kube-vip.
 {versions}
 #
-# What it needs
-#   Here: bash, ssh, curl, awk, sed, and sha256sum or shasum. On the machines: Linux with systemd, and ssh.
-#   Machines are known by their host keys: those that Hearth has pinned are below, others are looked for in
-#   ~/.ssh/known_hosts. A key that is not known is refused.
-#   Root by sudo: without a password, or with one that is asked for and given to sudo on its standard input.
-#   Secrets are asked for or read on the machines; none is in this file, in arguments or in the environment.
+# Requirements
+#   This computer needs bash, ssh, curl, awk, sed, and sha256sum or shasum. The nodes need Linux with systemd, and SSH.
+#   SSH host keys are always verified, against the keys pinned below and those in ~/.ssh/known_hosts. An unknown key
+#   is rejected.
+#   Commands run as root, through sudo if needed. The script asks for a sudo password and passes it on standard input.
+#   Secrets are prompted for or read from the nodes. They never appear in this file, in arguments or in the environment.
 #
-# What it leaves to Hearth
-#   Checks of the machines: Hearth's window makes them, and hearth apply PLAN before it changes anything.
-#   What is listed in the last section, afterwards: hearth apply PLAN
-#   To change a cluster that stands. Run again, this script goes on where it ended, and changes nothing that is done.
+# What this script does not do
+#   It runs no preflight checks. The Hearth window and "hearth apply PLAN" run them before they change anything.
+#   It skips the steps listed at the end of main. Run "hearth apply PLAN" afterwards to complete them.
+#   It does not reconfigure an existing cluster. If you run it again, it resumes and leaves completed work unchanged.
 #
-# How to read it: the sections are in main, which runs from the last line, so that a file that did not come whole does
-# nothing. Before them are the few functions that they are made of; behind them, the objects as they are applied.
+# Layout
+#   The steps are in main, which is called on the last line so that a truncated file does nothing. Helper functions
+#   come before main, and the Kubernetes manifests come after it.
 
-# Commands are called by name, and what stands in quotes is for the machines' own shells:
+# Some variables are used only by name, and single-quoted commands are expanded by the shell on the node.
 # shellcheck disable=SC2016,SC2034
 set -euo pipefail

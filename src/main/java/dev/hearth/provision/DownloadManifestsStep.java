@@ -91,7 +91,7 @@ public final class DownloadManifestsStep implements Step, ScriptExportable {
     /** Downloads the files while the script is generated, because the manifests are embedded in it. */
     @Override
     public void writeScript(ScriptSection script) throws ProblemException, InterruptedException {
-        script.comment("What stands below under objects_... was made of these files when this script was written:");
+        script.comment("The manifests in the objects_... functions were generated from these files:");
         for (ReleaseFile download : downloads) {
             ArtifactRepository.CachedFile file = ports.artifacts().fetch(download, TransferListener.noOp());
             script.comment("  " + download.url(), "    sha256 " + file.sha256());

@@ -195,20 +195,20 @@ class ExportCommandIT extends AbstractCommandTest {
                 fakeNodes
                         .run(script, "practice of node\n")
                         .out()
-                        .contains("sudo's password on node2 (Enter: as before): \nnobody is there to answer"),
+                        .contains("sudo password for node2 (Enter reuses the previous one): \nCannot read the answer"),
                 "no machine is sent another's password unasked");
         fakeNodes.occupyVip();
         FakeScriptNodes.ScriptResult result = fakeNodes.run(script, PASSWORD_INPUT);
         assertNotEquals(0, result.exitCode());
-        assertTrue(result.out().contains("192.168.5.200 is taken: 02:00:00:00:00:99 answers"), result::out);
+        assertTrue(result.out().contains("192.168.5.200 is already in use by 02:00:00:00:00:99"), result::out);
         Files.createDirectories(fakeNodes.file("node2", "/var/lib/rancher/k3s/server/db"));
         assertTrue(fakeNodes
                 .run(script, PASSWORD_INPUT)
                 .out()
-                .contains("node2 has a k3s that is not of the cluster practice"));
+                .contains("node2 has a k3s installation that does not belong to the cluster practice"));
         Files.createDirectories(fakeNodes.file("node2", "/etc/rancher/k3s"));
         Files.writeString(fakeNodes.file("node2", "/etc/rancher/k3s/config.yaml"), "# hearth-cluster: practice\n");
-        assertTrue(fakeNodes.run(script, PASSWORD_INPUT).out().contains("node2 has the cluster and node1 has not"));
+        assertTrue(fakeNodes.run(script, PASSWORD_INPUT).out().contains("node2 has cluster data but node1 does not"));
         assertFalse(Files.exists(fakeNodes.file("node1", "/etc/rancher/k3s/config.yaml")));
     }
 
@@ -221,7 +221,7 @@ class ExportCommandIT extends AbstractCommandTest {
             Files.writeString(fakeNodes.file("node1", path), "id|e;#");
             FakeScriptNodes.ScriptResult result = fakeNodes.run(script, "practice of node\n");
             assertNotEquals(0, result.exitCode(), path);
-            assertTrue(result.out().contains("node1 has an interface with an impossible name: id\\|e\\;"), result::out);
+            assertTrue(result.out().contains("node1 has an interface with an invalid name: id\\|e\\;"), result::out);
             assertFalse(Files.exists(folder.resolve("homelab/applied-by-hearth")), path);
         }
     }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Gives access to the files under {@code compatibility/v1}, which the first release wrote or accepted. */
 public final class Fixtures {
-    static final String KIT_PASSPHRASE = "throw-away kit passphrase for fixtures";
+    public static final String KIT_PASSPHRASE = "throw-away kit passphrase for fixtures";
 
     private Fixtures() {}
 

@@ -2,6 +2,7 @@
 package dev.hearth.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
@@ -10,6 +11,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.port.GitRemote;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -77,6 +79,37 @@ class ReleasedClusterStateIT {
             assertTrue(
                     after.get("apps/traefik/service-traefik-outside-nas.yaml").contains("port: 5443"));
             assertEquals(files.get(edited), after.get(edited));
+        }
+    }
+
+    @Test
+    void releasedWordingInRepositoryAndKitIsNotDrift() throws Exception {
+        Map<String, String> released = Fixtures.tree("repository");
+        Secret passphrase = Secret.of(Fixtures.KIT_PASSPHRASE);
+        Secret releasedInstructions = new AgeRecoveryKits(directory)
+                .readFiles(Fixtures.path("hearth-home.kit.age"), passphrase)
+                .orElseThrow()
+                .get("README.txt");
+        Path kitFile = Path.of("~/hearth-home.kit.age");
+        try (SimulatedCli cli = new SimulatedCli(directory, Scenarios.PLATFORM_PLAN);
+                GitRemote repository = cli.repository()) {
+            repository.commit("main", released, List.of(), "Import the released repository");
+            Scenarios.restoreFromReleasedKit(cli);
+            cli.capture("build", 0, "apply $PLAN --accept-new-host-keys");
+            Map<String, Secret> kit = new HashMap<>(
+                    cli.simulator.recoveryKits().readFiles(kitFile, passphrase).orElseThrow());
+            assertNotEquals(releasedInstructions, kit.put("README.txt", releasedInstructions));
+            cli.simulator.recoveryKits().write(kitFile, passphrase, kit);
+
+            cli.capture("plan", 0, "plan $PLAN");
+            List<String> output = cli.capture("apply", 0, "apply $PLAN");
+
+            assertEquals(
+                    List.of(),
+                    output.stream()
+                            .filter(line -> line.contains("\"step-acting\""))
+                            .toList());
+            assertEquals(released.get("README.md"), repository.files("main").get("README.md"));
         }
     }
 

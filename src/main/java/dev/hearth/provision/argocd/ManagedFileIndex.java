@@ -175,7 +175,7 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
 
     private String render(SortedMap<String, String> checksums) {
         StringBuilder text = new StringBuilder(
-                        "# What Hearth wrote. It changes these files only as long as nobody else has.\n")
+                        "# Checksums of the files that Hearth generated. Hearth never overwrites a file that you have edited.\n")
                 .append(GitOwnershipMarker.formatClusterLine(cluster));
         checksums.forEach((path, checksum) ->
                 text.append(checksum).append("  ").append(path).append('\n'));

@@ -76,7 +76,7 @@ final class ManagedGitOpsRepository implements GitOpsRepository {
                     repository.branch(),
                     index.filesAfterWriting(changed),
                     List.of(),
-                    "Change " + objects.size() + " objects as the plan of " + cluster + " says now");
+                    "Update " + countManifests(objects.size()) + " to match the plan of " + cluster);
         }
     }
 
@@ -101,13 +101,18 @@ final class ManagedGitOpsRepository implements GitOpsRepository {
                     repository.branch(),
                     index.filesAfterRemoving(paths),
                     paths,
-                    "Remove " + objects.size() + " objects that the plan of " + cluster + " does not know any more");
+                    "Remove " + countManifests(objects.size()) + " that the plan of " + cluster
+                            + " no longer includes");
         }
     }
 
     /** Reads the file index. It is empty in another cluster's branch, where this cluster must not change anything. */
     private ManagedFileIndex readIndex(SortedMap<String, String> files) {
         return ManagedFileIndex.read(files, cluster).orElse(ManagedFileIndex.empty(cluster));
+    }
+
+    private static String countManifests(int count) {
+        return count + (count == 1 ? " manifest" : " manifests");
     }
 
     private static String path(ObsoleteObject object) {

@@ -67,8 +67,8 @@ public final class ReplicaAdvisor {
 
     private static String commitMessage(ReplicaIncrease.Target kind) {
         return switch (kind) {
-            case POSTGRES -> "Run PostgreSQL three times, now that there are three nodes";
-            case VOLUMES -> "Keep new volumes three times, now that there are three nodes";
+            case POSTGRES -> "Scale PostgreSQL to three instances";
+            case VOLUMES -> "Use three replicas for new volumes";
             case ARGOCD -> throw new IllegalArgumentException("a run writes Hearth's own files");
         };
     }

@@ -11,10 +11,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Renders the README of the GitOps repository from a template resource. */
 final class RepositoryReadme {
     private static final String TEMPLATE_DIRECTORY = "/dev/hearth/texts/";
+    /** Matches the values that come from the plan: the title, the Argo CD URL, the VIP and the example's issuer. */
+    private static final Pattern SETTING =
+            Pattern.compile("\\A# .*|https://[\\w.-]+|\\d+(\\.\\d+){3}|cluster-issuer: \\S+");
 
     private RepositoryReadme() {}
 
@@ -29,6 +35,15 @@ final class RepositoryReadme {
                 .replace("{argocd}", "https://" + platform.host(ArgoCdManifests.HOST))
                 .replace("{issuer}", PrivateCaManifests.ISSUER.name())
                 .replace("{vip}", spec.addresses().vip().toString());
+    }
+
+    /** Returns whether two READMEs were rendered from the same settings, regardless of their wording. */
+    static boolean hasSameSettings(String one, String other) {
+        return settingsIn(one).equals(settingsIn(other));
+    }
+
+    private static Set<String> settingsIn(String readme) {
+        return SETTING.matcher(readme).results().map(match -> match.group()).collect(Collectors.toSet());
     }
 
     private static String loadTemplate(String name) {

@@ -89,7 +89,7 @@ final class VerifyGitSyncStep implements Step {
                     repository.branch(),
                     Map.of(path, testManifest.yaml()),
                     List.of(),
-                    "Prove that a push arrives in the cluster");
+                    "Add a test ConfigMap to verify that Argo CD syncs");
             context.log("commit " + pushed);
             awaitSync(
                     context,
@@ -99,7 +99,7 @@ final class VerifyGitSyncStep implements Step {
                             .filter(value::equals)
                             .isPresent(),
                     TEST_CONFIG_MAP);
-            String removed = git.commit(repository.branch(), Map.of(), List.of(path), "Take the proof away again");
+            String removed = git.commit(repository.branch(), Map.of(), List.of(path), "Remove the test ConfigMap");
             context.log("commit " + removed);
             // Self-healing would recreate the ConfigMap if it were deleted before Argo CD has seen the removal.
             awaitSync(

@@ -11,6 +11,7 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.GitOpsLayout;
+import dev.hearth.manifest.TextChecksum;
 import dev.hearth.port.GitRemote;
 import java.util.List;
 import java.util.Map;
@@ -93,7 +94,7 @@ final class WriteRepositoryStep implements Step {
                         state.branch(),
                         state.changes().writes(),
                         state.changes().removals(),
-                        "Write the cluster " + cluster + " as Hearth set it up");
+                        "Write the manifests of cluster " + cluster);
                 context.log("commit " + commit + " on " + state.branch());
             }
             if (state.foreign()) {
@@ -136,7 +137,7 @@ final class WriteRepositoryStep implements Step {
         ManagedFileIndex index = ManagedFileIndex.read(branchFiles, cluster).orElse(ManagedFileIndex.empty(cluster));
         SortedMap<String, String> desired = tree.files();
         if (!branchFiles.containsKey("README.md") || index.checksums().containsKey("README.md")) {
-            desired.put("README.md", readme);
+            desired.put("README.md", desiredReadme(branchFiles, index));
         }
         ManagedFileIndex.Changes changes =
                 GitOwnershipMarker.findOtherOwner(branchFiles, cluster).isPresent()
@@ -161,6 +162,17 @@ final class WriteRepositoryStep implements Step {
                 otherCluster,
                 List.copyOf(files.keySet()),
                 changes);
+    }
+
+    /**
+     * Keeps a README that Hearth wrote with the same settings, so that new wording alone is not reported as a change.
+     */
+    private String desiredReadme(SortedMap<String, String> branchFiles, ManagedFileIndex index) {
+        return Optional.ofNullable(branchFiles.get("README.md"))
+                .filter(existing ->
+                        TextChecksum.sha256(existing).equals(index.checksums().get("README.md")))
+                .filter(existing -> RepositoryReadme.hasSameSettings(existing, readme))
+                .orElse(readme);
     }
 
     /** Returns whether the path is a file that Git hosts add to a new repository. */

@@ -105,7 +105,7 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
                 + " >/dev/null 2>&1; then");
         script.line("  "
                 + ShellQuoting.quoteIfNeeded(
-                        "ask", "dns_credential", provider.title() + ": the secret half of the DNS credential"));
+                        "ask", "dns_credential", "DNS API token or secret key for " + provider.title()));
         script.line("  printf %s \"$dns_credential\" | "
                 + ShellQuoting.quoteIfNeeded("secret", namespace, name, AcmeIssuerManifests.credentialKey(provider)));
         script.line("fi");

@@ -54,9 +54,10 @@ public final class AddressConflictCheck {
      */
     public static void writeScriptCheck(ScriptSection script, String announcedCheck, Ipv4 address, ClusterSpec spec) {
         if (!spec.decisions().isKnownDevice(address)) {
-            script.comment("before it is announced for the first time nobody may answer for " + address);
+            script.comment("Check that " + address + " is unused before it is announced for the first time.");
             script.line(announcedCheck + " || "
-                    + ShellQuoting.quoteIfNeeded("unused", spec.firstServer().name(), address));
+                    + ShellQuoting.quoteIfNeeded(
+                            "check_ip_unused", spec.firstServer().name(), address));
         }
     }
 }

@@ -51,6 +51,6 @@ public final class ScriptHeader {
 
     private static String describeNode(NodeSpec node) {
         return "#   " + node.name() + " (" + node.role().name().toLowerCase(Locale.ROOT) + ", " + node.address()
-                + "), reached as " + node.access().destination();
+                + "), SSH: " + node.access().destination();
     }
 }

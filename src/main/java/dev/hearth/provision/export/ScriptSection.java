@@ -155,7 +155,7 @@ public final class ScriptSection {
         String checksumsUrl = download.checksums();
         if (checksum.isEmpty() && checksumsUrl != null) {
             String name = download.url().substring(download.url().lastIndexOf('/') + 1);
-            line("sum=$(" + ShellQuoting.quoteIfNeeded("listed", checksumsUrl, name) + ")");
+            line("sum=$(" + ShellQuoting.quoteIfNeeded("published_sha256", checksumsUrl, name) + ")");
             line(ShellQuoting.quoteIfNeeded("fetch", file, download.url()) + " \"$sum\"");
         } else {
             call("fetch", file, download.url(), checksum.orElse("-"));

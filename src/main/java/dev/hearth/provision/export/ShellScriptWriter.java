@@ -86,7 +86,7 @@ public final class ShellScriptWriter {
             exportable.writeScript(section);
         } catch (MissingOutputException e) {
             deferToHearth(step);
-            return "# This is left to hearth apply: it is made of what Hearth finds out in the cluster.\n";
+            return "# Skipped: this step needs values from the running cluster. hearth apply completes it.\n";
         }
         if (section.isIncomplete()) {
             deferToHearth(step);
@@ -132,13 +132,13 @@ public final class ShellScriptWriter {
     private String assemble(String header, ScriptSshConfig ssh) {
         StringBuilder text =
                 new StringBuilder(header).append('\n').append(variables()).append('\n');
-        text.append("# The ways to the machines, as ssh reads them.\nssh_settings() {\n  cat ")
+        text.append("# SSH configuration for the nodes.\nssh_settings() {\n  cat ")
                 .append(Heredoc.of(ssh.config()))
                 .append("}\n\n");
-        text.append("# Their host keys, as Hearth has pinned them.\nknown_hosts() {\n  cat ")
+        text.append("# The SSH host keys that Hearth pinned.\nknown_hosts() {\n  cat ")
                 .append(Heredoc.of(ssh.knownHosts()))
                 .append("}\n\n");
-        text.append("# Commands that Hearth gives to machines; $1, $2 ... are their arguments.\n");
+        text.append("# Commands that run on the nodes. $1, $2 ... are their arguments.\n");
         commands.forEach((name, command) -> text.append("IFS= read -r -d '' ")
                 .append(name)
                 .append(' ')
@@ -184,18 +184,19 @@ public final class ShellScriptWriter {
     }
 
     private String epilogue() {
-        StringBuilder epilogue = new StringBuilder(RULE).append("section end 'The cluster stands'\n");
+        StringBuilder epilogue = new StringBuilder(RULE).append("section end 'The cluster is running'\n");
         epilogue.append(
-                        "# hearth apply goes on from here. It looks at everything again, and at what this script has no section for:\n#   ")
+                        "# Run hearth apply next. It verifies all steps, including these, which have no section in this script:\n#   ")
                 .append(String.join(", ", probeOnly))
                 .append('\n');
-        epilogue.append(deferred.isEmpty() ? "" : "# This is left to it:\n" + String.join("\n", deferred) + "\n");
+        epilogue.append(
+                deferred.isEmpty() ? "" : "# It also completes these steps:\n" + String.join("\n", deferred) + "\n");
         return epilogue.append("printf '%s\\n' ")
                 .append(ShellQuoting.quoteIfNeeded(
                         deferred.isEmpty()
-                                ? "Nothing is left for hearth apply to change on the machines."
-                                : deferred.size()
-                                        + " steps are left to hearth apply; they are listed at the end of main."))
+                                ? "All changes are complete. Run hearth apply to verify the cluster."
+                                : "Run hearth apply to complete the remaining steps (" + deferred.size()
+                                        + "). They are listed at the end of main."))
                 .append('\n')
                 .toString();
     }

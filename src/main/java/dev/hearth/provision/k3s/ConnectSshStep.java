@@ -45,7 +45,7 @@ final class ConnectSshStep implements Step, ScriptExportable {
 
     @Override
     public void writeScript(ScriptSection script) {
-        script.call("enter", node.name());
+        script.call("connect", node.name());
     }
 
     @Override

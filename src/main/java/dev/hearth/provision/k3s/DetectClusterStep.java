@@ -188,15 +188,15 @@ final class DetectClusterStep implements Step, ScriptExportable {
     @Override
     public void writeScript(ScriptSection script) {
         String first = spec.firstServer().name();
-        script.line("begins_only "
+        script.line("check_cluster_init "
                 + ShellQuoting.quoteIfNeeded(
                         spec.servers().stream().map(NodeSpec::name).toArray()));
         AddressConflictCheck.writeScriptCheck(
                 script,
-                "begun " + ShellQuoting.quoteIfNeeded(first),
+                "has_cluster_data " + ShellQuoting.quoteIfNeeded(first),
                 spec.addresses().vip(),
                 spec);
-        script.comment("what agents join with; no server joins with it");
+        script.comment("Agents get their own token, which cannot be used to join a server.");
         script.line("agent_token=$(agent_password " + ShellQuoting.quoteIfNeeded(first) + ")");
     }
 

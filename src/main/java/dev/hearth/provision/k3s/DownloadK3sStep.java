@@ -110,7 +110,7 @@ final class DownloadK3sStep implements Step, ScriptExportable {
             script.line(";;");
             script.indent(0);
         }
-        script.line("    *) stop \"k3s is not offered for $machine_arch\" ;;");
+        script.line("    *) stop \"No k3s binary is available for $machine_arch\" ;;");
         script.line("  esac");
         script.line("done");
     }

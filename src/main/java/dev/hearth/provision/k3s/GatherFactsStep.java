@@ -144,7 +144,7 @@ final class GatherFactsStep implements Step, ScriptExportable {
 
     @Override
     public void writeScript(ScriptSection script) {
-        script.call("mine", node.name(), spec.name());
+        script.call("check_owner", node.name(), spec.name());
     }
 
     @Override

@@ -123,7 +123,8 @@ final class PrepareNodeStep implements Step, ScriptExportable {
 
     @Override
     public void writeScript(ScriptSection script) {
-        List<Object> arguments = new ArrayList<>(List.of("limits", node.name(), K3sPaths.SYSCTL, FILE_HEADER.strip()));
+        List<Object> arguments =
+                new ArrayList<>(List.of("raise_limits", node.name(), K3sPaths.SYSCTL, FILE_HEADER.strip()));
         MINIMUM_LIMITS.forEach((key, minimum) -> arguments.addAll(List.of(key, minimum)));
         script.call(arguments.toArray());
     }

@@ -138,8 +138,8 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
 
     @Override
     public void writeScript(ScriptSection script) {
-        script.await("the API answers", "kubectl", "get", "--raw", "/readyz");
-        script.comment("it goes on to the servers that join, on standard input");
+        script.await("the API server is ready", "kubectl", "get", "--raw", "/readyz");
+        script.comment("The token is passed to the joining servers on standard input.");
         script.line("server_token=$(k3s_token \"$first\")");
     }
 

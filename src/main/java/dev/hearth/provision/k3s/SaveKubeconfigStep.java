@@ -69,7 +69,7 @@ final class SaveKubeconfigStep implements Step, ScriptExportable {
 
     @Override
     public void writeScript(ScriptSection script) {
-        script.comment("where Hearth looks for it");
+        script.comment("Save the kubeconfig where Hearth expects it.");
         script.call("keep_kubeconfig", ports.kubeconfig(), spec.name(), NodeConfigs.apiUrl(spec));
     }
 

@@ -102,7 +102,8 @@ final class StartServerStep implements Step, ScriptExportable {
     public void writeScript(ScriptSection script) {
         String first = spec.firstServer().name();
         script.run(first, NodeCommands.startUnit(K3sPaths.SERVER_UNIT));
-        script.await("k3s runs on " + first, "on", first, "systemctl", "is-active", "--quiet", K3sPaths.SERVER_UNIT);
+        script.await(
+                "k3s is running on " + first, "on", first, "systemctl", "is-active", "--quiet", K3sPaths.SERVER_UNIT);
     }
 
     @Override

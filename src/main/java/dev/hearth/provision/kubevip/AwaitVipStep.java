@@ -92,7 +92,7 @@ public final class AwaitVipStep implements Step, ScriptExportable {
     @Override
     public void writeScript(ScriptSection script) {
         script.await(
-                "the API answers at the shared address",
+                "the API server is reachable at the VIP",
                 "kubectl",
                 "--server=" + NodeConfigs.apiUrl(spec),
                 "get",

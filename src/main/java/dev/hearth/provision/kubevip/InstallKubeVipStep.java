@@ -123,7 +123,7 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
                 spec.addresses().vip(),
                 spec);
         script.comment(
-                "the interface is named when it is the same on all servers and kube-vip would not find it by their default routes");
+                "Set the interface only if all servers use the same one and kube-vip cannot detect it from their default routes.");
         script.line("interfaces= routes=");
         for (NodeSpec server : spec.servers()) {
             script.line(

@@ -68,7 +68,8 @@ public final class AwaitWebhookStep implements Step, ScriptExportable {
 
     @Override
     public void writeScript(ScriptSection script) {
-        script.await("the webhook takes an object", "admitted", script.defineObjects(script.name(), List.of(sample)));
+        script.await(
+                "the admission webhook is ready", "admitted", script.defineObjects(script.name(), List.of(sample)));
     }
 
     @Override

@@ -24,7 +24,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -145,16 +144,9 @@ final class RecoveryKitContents {
         Map<String, Secret> files = new TreeMap<>();
         files.put(OpenedRecoveryKit.TOKEN, token);
         readPlan(folder).ifPresent(plan -> files.put(OpenedRecoveryKit.PLAN, plan));
-        String name = String.valueOf(Path.of(recovery.file()).getFileName());
         files.put(
                 OpenedRecoveryKit.INSTRUCTIONS,
-                Secret.of(RecoveryInstructions.render(Map.of(
-                        "cluster",
-                        cluster,
-                        "file",
-                        name,
-                        "kept",
-                        Objects.requireNonNullElse(recovery.backupLocation(), "?")))));
+                Secret.of(RecoveryInstructions.of(cluster, recovery).render()));
         return files;
     }
 }

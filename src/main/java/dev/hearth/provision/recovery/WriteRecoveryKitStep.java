@@ -120,7 +120,9 @@ final class WriteRecoveryKitStep implements Step {
             stale.add("sealing keys " + covered + "/" + clusterKeys.size());
         }
         supportingFiles(context).forEach((name, expected) -> {
-            if (kit.file(name).filter(expected::equals).isEmpty()) {
+            if (kit.file(name)
+                    .filter(content -> isCurrent(name, content, expected))
+                    .isEmpty()) {
                 stale.add(name);
             }
         });
@@ -168,7 +170,9 @@ final class WriteRecoveryKitStep implements Step {
         Stream.concat(keys.stream(), issuers.stream())
                 .map(RecoveryKitContents::toPortableManifest)
                 .forEach(each -> parts.add(each.yaml()));
-        supportingFiles.forEach((name, text) -> parts.addAll(List.of(name, text.revealText())));
+        supportingFiles.forEach((name, text) -> parts.addAll(List.of(
+                name,
+                name.equals(OpenedRecoveryKit.INSTRUCTIONS) ? instructions().cacheKeyText() : text.revealText())));
         Optional<String> checksum = storage.kits().checksum(file());
         checksum.ifPresent(parts::add);
         return checksum.map(ignored -> Sha256.hexOfParts(parts));
@@ -251,6 +255,16 @@ final class WriteRecoveryKitStep implements Step {
                 .anyMatch(key -> key.unseal(sealed, SealingScope.CLUSTER_WIDE, "", "")
                         .filter(testValue::equals)
                         .isPresent());
+    }
+
+    private boolean isCurrent(String name, Secret stored, Secret expected) {
+        return name.equals(OpenedRecoveryKit.INSTRUCTIONS)
+                ? instructions().matches(stored.revealText())
+                : stored.equals(expected);
+    }
+
+    private RecoveryInstructions instructions() {
+        return RecoveryInstructions.of(spec.name(), recovery);
     }
 
     private Map<String, Secret> supportingFiles(StepContext context) throws ProblemException {

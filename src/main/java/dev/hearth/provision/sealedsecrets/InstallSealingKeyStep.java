@@ -131,10 +131,10 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
     public void writeScript(ScriptSection script) {
         if (recovery.restore() == null) {
             script.comment(
-                    "The controller makes its own key when it starts. hearth apply puts it into the recovery kit; until then it is in the cluster alone.");
+                    "The controller generates a key when it starts. The key has no backup until hearth apply saves it to the recovery kit.");
         } else {
             script.comment(
-                    "The keys of the kit that is to be restored come with hearth apply; until then values that were sealed for them stay closed.");
+                    "hearth apply restores the keys from the recovery kit. Until then, SealedSecrets that need them cannot be decrypted.");
             script.markIncomplete();
         }
     }

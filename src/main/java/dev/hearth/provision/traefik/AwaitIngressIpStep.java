@@ -68,7 +68,7 @@ final class AwaitIngressIpStep implements Step, ScriptExportable {
     @Override
     public void writeScript(ScriptSection script) {
         script.await(
-                "Traefik has its address",
+                "Traefik has its LoadBalancer IP",
                 "has_address",
                 TraefikManifests.SERVICE.namespace(),
                 TraefikManifests.SERVICE.name(),

@@ -60,8 +60,21 @@ class RepositoryReadmeTest {
     }
 
     @Test
+    void comparesSettingsButNotWording() {
+        assertTrue(RepositoryReadme.hasSameSettings(text, text.replace("Add an app", "To add an app")));
+        assertFalse(RepositoryReadme.hasSameSettings(text, text.replace("home.arpa", "home.example.com")));
+        assertFalse(RepositoryReadme.hasSameSettings(text, text.replace("192.168.5.200", "192.168.5.199")));
+        assertFalse(RepositoryReadme.hasSameSettings(
+                text,
+                render(
+                        new CertificateSource.Acme(null, new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT),
+                        new GitTarget.None())));
+    }
+
+    @Test
     void folderReadmeSaysThatNothingIsSynced() {
         String folder = render(new CertificateSource.PrivateCa(), new GitTarget.Folder("/home/ann/home"));
-        assertTrue(folder.contains("follows nothing") && !folder.contains("push") && !folder.contains("{"), folder);
+        assertTrue(
+                folder.contains("does not sync from it") && !folder.contains("push") && !folder.contains("{"), folder);
     }
 }

@@ -81,7 +81,9 @@ class WriteRecoveryKitStepTest {
         assertEquals(Secret.of("name: home\n"), kit.get(OpenedRecoveryKit.PLAN));
         String readme =
                 Objects.requireNonNull(kit.get(OpenedRecoveryKit.INSTRUCTIONS)).revealText();
-        assertTrue(readme.contains("Kept at: USB stick") && readme.contains("age -d -o kit.zip home.kit.age"), readme);
+        assertTrue(
+                readme.contains("Backup location: USB stick") && readme.contains("age -d -o kit.zip home.kit.age"),
+                readme);
         assertFalse(readme.contains("{"), readme);
         assertFalse(cluster.log.toString().contains("canary"));
     }

@@ -1,0 +1,36 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.recovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearth.adapter.recoverykit.AgeRecoveryKits;
+import dev.hearth.compatibility.Fixtures;
+import dev.hearth.domain.secret.Secret;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+class RecoveryInstructionsTest {
+    private final RecoveryInstructions instructions = new RecoveryInstructions("home", "home.kit.age", "USB stick");
+
+    @Test
+    void matchesOnlyTheSameClusterFileAndLocation() {
+        assertTrue(instructions.matches(instructions.render()));
+        assertFalse(instructions.matches(new RecoveryInstructions("my-home", "home.kit.age", "USB stick").render()));
+        assertFalse(instructions.matches(new RecoveryInstructions("home", "old.kit.age", "USB stick").render()));
+        assertFalse(instructions.matches(new RecoveryInstructions("home", "home.kit.age", "USB stick 2").render()));
+    }
+
+    @Test
+    void cacheKeyTextIsTheReleasedReadme() throws Exception {
+        String released = new AgeRecoveryKits(Path.of("."))
+                .readFiles(Fixtures.path("hearth-home.kit.age"), Secret.of(Fixtures.KIT_PASSPHRASE))
+                .orElseThrow()
+                .get("README.txt")
+                .revealText();
+        String location = released.lines().toList().get(1).substring("Kept at: ".length());
+
+        assertEquals(released, new RecoveryInstructions("home", "hearth-home.kit.age", location).cacheKeyText());
+    }
+}
