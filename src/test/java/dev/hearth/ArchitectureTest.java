@@ -67,6 +67,7 @@ class ArchitectureTest {
                     "dev.hearth.engine.plan..",
                     "dev.hearth.engine.state..",
                     "dev.hearth.domain.problem..",
+                    "dev.hearth.domain.message..",
                     "java.lang..",
                     "java.util",
                     "java.util.function..",
@@ -85,7 +86,13 @@ class ArchitectureTest {
             .resideInAPackage("dev.hearth.engine.execution..")
             .should()
             .onlyDependOnClassesThat()
-            .resideInAnyPackage("dev.hearth.engine..", "dev.hearth.domain.problem..", "java..", "org.slf4j..", JSPECIFY)
+            .resideInAnyPackage(
+                    "dev.hearth.engine..",
+                    "dev.hearth.domain.problem..",
+                    "dev.hearth.domain.message..",
+                    "java..",
+                    "org.slf4j..",
+                    JSPECIFY)
             .because("the engine knows steps, not Kubernetes");
 
     @ArchTest

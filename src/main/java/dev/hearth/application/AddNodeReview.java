@@ -37,7 +37,7 @@ public record AddNodeReview(List<String> existingNodes, List<PlannedChange> chan
     public String restartedWorkloads() {
         return changes.stream()
                 .filter(PlannedChange::affectsAllNodes)
-                .map(PlannedChange::subject)
+                .map(change -> change.subject().english())
                 .collect(Collectors.joining(", "));
     }
 

@@ -21,10 +21,24 @@ import java.util.Set;
  */
 public record DeferredSteps(Set<StepId> steps, List<Problem> problems) {
     public static final DeferredSteps NONE = new DeferredSteps(Set.of(), List.of());
-    private static final String GIT_CODE_PREFIX = "GIT_";
-    /** Problems that refer to the repository's SSH key when the step does not run on a node. */
-    private static final Set<ProblemCode> SSH_KEY_PROBLEMS = Set.of(
-            ProblemCode.SSH_KEY_UNREADABLE, ProblemCode.SSH_PASSPHRASE_MISSING, ProblemCode.SSH_PASSPHRASE_WRONG);
+
+    /** Problems with the repository. The SSH ones refer to its key when the step does not run on a node. */
+    private static final Set<ProblemCode> REPOSITORY_PROBLEMS = Set.of(
+            ProblemCode.GIT_UNREACHABLE,
+            ProblemCode.GIT_CERTIFICATE,
+            ProblemCode.GIT_HOST_KEY_UNKNOWN,
+            ProblemCode.GIT_HOST_KEY_CHANGED,
+            ProblemCode.GIT_REFUSED,
+            ProblemCode.GIT_TOKEN_MISSING,
+            ProblemCode.GIT_MISSING,
+            ProblemCode.GIT_READ_ONLY,
+            ProblemCode.GIT_MOVED,
+            ProblemCode.GIT_NOT_EMPTY,
+            ProblemCode.GIT_FOREIGN,
+            ProblemCode.GIT_FOLDER,
+            ProblemCode.SSH_KEY_UNREADABLE,
+            ProblemCode.SSH_PASSPHRASE_MISSING,
+            ProblemCode.SSH_PASSPHRASE_WRONG);
 
     public DeferredSteps {
         steps = Set.copyOf(steps);
@@ -40,9 +54,7 @@ public record DeferredSteps(Set<StepId> steps, List<Problem> problems) {
         List<StepId> steps = new ArrayList<>();
         Set<Problem> problems = new LinkedHashSet<>();
         failed.forEach((step, problem) -> {
-            boolean isRepositoryProblem =
-                    problem.code().name().startsWith(GIT_CODE_PREFIX) || SSH_KEY_PROBLEMS.contains(problem.code());
-            if (isRepositoryProblem
+            if (REPOSITORY_PROBLEMS.contains(problem.code())
                     && plan.withDependents(Set.of(step)).stream()
                             .allMatch(dependant -> plan.ordinal(dependant)
                                     .filter(ordinal -> plan.info(ordinal).node() != null)
@@ -53,6 +65,7 @@ public record DeferredSteps(Set<StepId> steps, List<Problem> problems) {
                         Severity.SHOULD_FIX,
                         problem.field(),
                         problem.args(),
+                        problem.messageArgs(),
                         problem.detail(),
                         problem.retry()));
             }

@@ -3,6 +3,7 @@ package dev.hearth.cli;
 
 import dev.hearth.application.BuildCluster;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.AcmeRateLimitText;
@@ -25,11 +26,11 @@ final class PlanCommand extends Subcommand {
     int run(PlanLoader plans, PlanRunner runner, Terminal terminal, BuildCluster buildCluster)
             throws ProblemException, InterruptedException, CommandAbortedException {
         ClusterSpec spec = plans.load(input, PlanLoader.RequiredSecrets.DRY_RUN);
-        AtomicReference<Optional<String>> certificate = new AtomicReference<>(Optional.empty());
+        AtomicReference<Optional<Message>> certificate = new AtomicReference<>(Optional.empty());
         PlanRunner.Result result = runner.dryRun(buildCluster.plan(spec), entry -> {
             if (entry.event() instanceof RunEvent.StepSatisfied satisfied
                     && satisfied.step().value().equals(AcmeRateLimitText.CERTIFICATE_STEP)) {
-                certificate.set(Optional.of(satisfied.evidence()));
+                certificate.set(Optional.of(satisfied.evidence().message()));
             }
         });
         if (!terminal.isJson() && spec.platform() != null) {

@@ -6,7 +6,7 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.AcceptedRisks;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.cluster.UnreachableNodeEvidence;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class RemoveNodeCommand extends Subcommand {
         AtomicBoolean mayRejoin = new AtomicBoolean();
         int exitCode = runner.runMaintenance(prepared, dryRun, entry -> {
             if (entry.event() instanceof RunEvent.StepSatisfied step
-                    && UnreachableNodeEvidence.parseNodeName(step.evidence()).isPresent()) {
+                    && step.evidence().find(StepFact.K3sLeftInstalled.class).isPresent()) {
                 mayRejoin.set(true);
             }
         });

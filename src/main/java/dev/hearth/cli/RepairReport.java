@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.cli;
 
-import dev.hearth.domain.platform.GitOwnershipMarker;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.i18n.EvidenceText;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /** Collects the drift that a run found and whether it was repaired. */
 final class RepairReport implements Consumer<JournalEntry> {
     /** The reason why each step applied a change. */
-    private final Map<String, String> reasonsByStep = new LinkedHashMap<>();
+    private final Map<String, Message> reasonsByStep = new LinkedHashMap<>();
 
     private final Set<String> repairedSteps = new HashSet<>();
     /** User-owned files in Git that are older than the planned versions. */
@@ -32,10 +32,12 @@ final class RepairReport implements Consumer<JournalEntry> {
                 reasonsByStep.putIfAbsent(acting.step().value(), acting.reason());
             case RunEvent.StepDone done -> {
                 repairedSteps.add(done.step().value());
-                outdatedFiles = outdatedFiles.or(() -> GitOwnershipMarker.findImageDrift(done.evidence()));
+                outdatedFiles = outdatedFiles.or(
+                        () -> done.evidence().find(StepFact.ImageDrift.class).map(StepFact.ImageDrift::files));
             }
             case RunEvent.StepSatisfied satisfied ->
-                outdatedFiles = outdatedFiles.or(() -> GitOwnershipMarker.findImageDrift(satisfied.evidence()));
+                outdatedFiles = outdatedFiles.or(() ->
+                        satisfied.evidence().find(StepFact.ImageDrift.class).map(StepFact.ImageDrift::files));
             case RunEvent.StepFailed failed ->
                 clusterMissing |= failed.problem().code() == ProblemCode.CLUSTER_NOT_BEGUN;
             default -> {}
@@ -58,7 +60,7 @@ final class RepairReport implements Consumer<JournalEntry> {
         }
         reasonsByStep.forEach((step, reason) -> terminal.printMessage(
                 repairedSteps.contains(step) ? "cli.repair.done" : "cli.repair.open",
-                Map.of("step", step, "why", EvidenceText.of(reason, terminal.texts()))));
+                Map.of("step", step, "why", terminal.texts().get(reason))));
         outdatedFiles.ifPresent(files -> terminal.printMessage("git.other-images", Map.of("files", files)));
     }
 }

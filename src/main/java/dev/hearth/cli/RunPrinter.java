@@ -4,7 +4,6 @@ package dev.hearth.cli;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.i18n.EvidenceText;
 import dev.hearth.i18n.Texts;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -37,14 +36,18 @@ final class RunPrinter implements Consumer<JournalEntry> {
     public void accept(JournalEntry entry) {
         switch (entry.event()) {
             case RunEvent.StepSatisfied satisfied ->
-                printStep(entry, satisfied, texts.get("status.satisfied"), localize(satisfied.evidence()));
+                printStep(
+                        entry,
+                        satisfied,
+                        texts.get("status.satisfied"),
+                        texts.get(satisfied.evidence().message()));
             case RunEvent.StepWouldAct planned -> {
                 changeCount += planned.changes().size();
                 printStep(
                         entry,
                         planned,
                         texts.get(planned.drifted() ? "cli.drifted" : "status.needed"),
-                        localize(planned.reason()));
+                        texts.get(planned.reason()));
                 printChanges(planned.changes());
             }
             case RunEvent.StepUnknown unknown -> {
@@ -58,7 +61,7 @@ final class RunPrinter implements Consumer<JournalEntry> {
                         entry,
                         acting,
                         texts.get("status.acting"),
-                        localize(acting.reason()) + formatChanges(acting.changes()));
+                        texts.get(acting.reason()) + formatChanges(acting.changes()));
             }
             case RunEvent.StepVerifying waiting -> printWaiting(entry, waiting);
             case RunEvent.StepDone done ->
@@ -66,7 +69,7 @@ final class RunPrinter implements Consumer<JournalEntry> {
                         entry,
                         done,
                         texts.get("status.done"),
-                        localize(done.evidence()) + "  " + formatSeconds(done.duration()));
+                        texts.get(done.evidence().message()) + "  " + formatSeconds(done.duration()));
             case RunEvent.StepFailed failed -> {
                 printStep(entry, failed, texts.get("status.failed"), "");
                 terminal.printProblem(failed.problem());
@@ -103,7 +106,7 @@ final class RunPrinter implements Consumer<JournalEntry> {
                     entry,
                     waiting,
                     texts.get("status.verifying"),
-                    localize(waiting.pollTarget()) + ": " + localize(waiting.status()) + "  "
+                    texts.get(waiting.pollTarget()) + ": " + texts.get(waiting.status()) + "  "
                             + formatSeconds(waiting.waited()));
         }
     }
@@ -126,12 +129,8 @@ final class RunPrinter implements Consumer<JournalEntry> {
     }
 
     private String formatChange(PlannedChange change) {
-        return texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT)) + " " + localize(change.subject())
+        return texts.get("verb." + change.verb().name().toLowerCase(Locale.ROOT)) + " " + texts.get(change.subject())
                 + " (" + change.target() + ")";
-    }
-
-    private String localize(String evidence) {
-        return EvidenceText.of(evidence, texts);
     }
 
     static String formatSeconds(Duration duration) {

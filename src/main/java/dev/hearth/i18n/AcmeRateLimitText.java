@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.i18n;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.platform.AcmeRateLimits;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
@@ -31,7 +32,7 @@ public final class AcmeRateLimitText {
      * @param existingCertificate the evidence of an existing certificate that will be kept; empty if there is none or
      *     it is not known yet
      */
-    public static String of(PlatformSpec platform, Optional<String> existingCertificate, Texts texts) {
+    public static String of(PlatformSpec platform, Optional<Message> existingCertificate, Texts texts) {
         if (!(platform.certificates() instanceof CertificateSource.Acme acme)) {
             return texts.get("budget.own");
         }
@@ -40,9 +41,7 @@ public final class AcmeRateLimitText {
             String server = limits.isPresent()
                     ? texts.get("review.lets-encrypt")
                     : hostOf(acme.servers().production());
-            return texts.get(
-                    "budget.kept",
-                    Map.of("server", server, "evidence", EvidenceText.of(existingCertificate.get(), texts)));
+            return texts.get("budget.kept", Map.of("server", server, "evidence", texts.get(existingCertificate.get())));
         }
         String names = platform.domain() + ", " + platform.wildcard();
         return limits.map(limit -> texts.get(

@@ -2,7 +2,6 @@
 package dev.hearth.i18n;
 
 import dev.hearth.domain.problem.Problem;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +23,6 @@ import java.util.stream.Stream;
 public record ProblemText(String title, String found, String detail, String required, String why, String fix) {
     private static final Set<String> OPTIONAL_PARTS = Set.of("required", "why");
 
-    /** The arguments that contain step evidence, unless the problem is about a value entered in a field. */
-    private static final List<String> EVIDENCE_ARGS = List.of("answer", "found", "polled");
-
     /**
      * Renders a problem. Each part may have a variant for the {@code code} argument, such as
      * {@code problem.address-conflict.found.outside-subnet}, or else for the severity, such as
@@ -36,9 +32,7 @@ public record ProblemText(String title, String found, String detail, String requ
     public static ProblemText of(Problem problem, Texts texts) {
         Map<String, String> values = new TreeMap<>(problem.args());
         values.replaceAll((name, value) -> TimeArgumentFormat.formatInstant(resolveReference(value, texts)));
-        if (problem.field() == null) {
-            EVIDENCE_ARGS.forEach(name -> values.computeIfPresent(name, (any, value) -> EvidenceText.of(value, texts)));
-        }
+        problem.messageArgs().forEach((name, message) -> values.put(name, texts.get(message)));
         Optional.ofNullable(values.get("seconds"))
                 .flatMap(TimeArgumentFormat::formatSeconds)
                 .ifPresent(duration -> values.put("span", duration));

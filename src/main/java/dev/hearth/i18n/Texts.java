@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.i18n;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.Placeholders;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -8,10 +10,6 @@ import java.util.MissingResourceException;
 import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.function.UnaryOperator;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Localized texts by key. Placeholders are named, as in {@code {node} is unreachable}, and texts are never split or
@@ -19,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Texts {
     private static final List<String> BUNDLES = List.of("ui", "components", "steps", "problems", "evidence");
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("\\{([a-zA-Z][a-zA-Z0-9-]*)(?:\\|([^|{}]*)\\|([^|{}]*))?}");
+
     private final List<ResourceBundle> bundles;
 
     private final UnaryOperator<String> transform;
@@ -64,22 +61,12 @@ public final class Texts {
      * mistake is visible.
      */
     public String get(String key, Map<String, String> values) {
-        Matcher placeholders = PLACEHOLDER.matcher(get(key));
-        return placeholders.replaceAll(match -> Matcher.quoteReplacement(fill(match, values.get(match.group(1)))));
+        return Placeholders.fill(get(key), values);
     }
 
-    /**
-     * Returns the replacement for one placeholder. The form <code>{count|node|nodes}</code> selects the singular for
-     * the value 1 and the plural otherwise, which is the rule in both English and German.
-     */
-    private static String fill(MatchResult placeholder, @Nullable String value) {
-        if (value == null) {
-            return placeholder.group();
-        }
-        if (placeholder.group(2) == null) {
-            return value;
-        }
-        return placeholder.group(value.equals("1") ? 2 : 3);
+    /** Renders a message in this language. */
+    public String get(Message message) {
+        return message.render(this::get);
     }
 
     public boolean has(String key) {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.port;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
@@ -72,7 +74,7 @@ public interface DnsCredentialTester {
             return server.name()
                     + (visibleAfter == null
                             ? " -"
-                            : String.format(Locale.ROOT, " after %.1f s", visibleAfter.toMillis() / 1000.0));
+                            : String.format(Locale.ROOT, " (%.1f s)", visibleAfter.toMillis() / 1000.0));
         }
     }
 
@@ -104,8 +106,13 @@ public interface DnsCredentialTester {
         }
 
         /** Returns a summary such as {@code seen at ns1.example.com after 3.2 s, ns2.example.com after 4.1 s}. */
-        public String evidence() {
-            return servers.stream().map(ServerPropagation::toString).collect(Collectors.joining(", ", "seen at ", ""));
+        public Message evidence() {
+            return MessageKey.DNS_RECORD_VISIBLE.of(propagationTimes());
+        }
+
+        /** Returns each server with the time that the record took to appear there. */
+        public String propagationTimes() {
+            return servers.stream().map(ServerPropagation::toString).collect(Collectors.joining(", "));
         }
     }
 }

@@ -99,7 +99,7 @@ final class RemediationOffers {
         }
         return finding.check().equals(Remediation.FIREWALL.checkId())
                         && statuses.get(finding.id()) instanceof RemediationStatus.NotNeeded notNeeded
-                ? CheckResult.ok(notNeeded.evidence()).toFinding(finding.check(), finding.node())
+                ? CheckResult.ok(notNeeded.evidence().english()).toFinding(finding.check(), finding.node())
                 : finding.withOffers(offersFor(finding));
     }
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
@@ -17,10 +19,10 @@ import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;
+import dev.hearth.provision.step.TransferReports;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -28,7 +30,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Collectors;
 
 /**
  * Downloads all components' manifests to the workstation in parallel. The step needs no cluster, so it starts
@@ -53,7 +54,8 @@ public final class DownloadManifestsStep implements Step, ScriptExportable {
         return StepInfos.onCluster(
                 PlatformStepIds.DOWNLOAD_MANIFESTS,
                 "downloads",
-                RetryPolicy.pollUntil(Duration.ofMinutes(10), Duration.ofSeconds(3), downloads.size() + " files"),
+                RetryPolicy.pollUntil(
+                        Duration.ofMinutes(10), Duration.ofSeconds(3), MessageKey.FILE_COUNT.of(downloads.size())),
                 List.of());
     }
 
@@ -65,27 +67,22 @@ public final class DownloadManifestsStep implements Step, ScriptExportable {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException {
         List<PlannedChange> changes = new ArrayList<>();
-        Map<String, Integer> countByProvenance = new TreeMap<>();
+        Map<ArtifactRepository.ChecksumSource, Integer> countByProvenance = new TreeMap<>();
         for (ReleaseFile download : downloads) {
             ports.artifacts()
                     .findCached(download)
                     .ifPresentOrElse(
-                            file -> countByProvenance.merge(
-                                    file.checksumSource()
-                                            .name()
-                                            .toLowerCase(Locale.ROOT)
-                                            .replace('_', ' '),
-                                    1,
-                                    Integer::sum),
+                            file -> countByProvenance.merge(file.checksumSource(), 1, Integer::sum),
                             () -> changes.add(
                                     new PlannedChange(PlannedChange.Verb.DOWNLOAD, download.name(), "desktop")));
         }
         return changes.isEmpty()
-                ? ProbeResult.satisfied(downloads.size() + " files, sha256: "
-                        + countByProvenance.entrySet().stream()
-                                .map(entry -> entry.getValue() + " " + entry.getKey())
-                                .collect(Collectors.joining(", ")))
-                : new ProbeResult.Needed(changes.size() + " of " + downloads.size() + " absent", changes);
+                ? ProbeResult.satisfied(MessageKey.FILES_CACHED.of(
+                        downloads.size(),
+                        countByProvenance.entrySet().stream()
+                                .map(entry -> Message.words(entry.getValue(), TransferReports.describe(entry.getKey())))
+                                .toList()))
+                : new ProbeResult.Needed(MessageKey.FILES_NOT_CACHED.of(changes.size(), downloads.size()), changes);
     }
 
     /** Downloads the files while the script is generated, because the manifests are embedded in it. */
@@ -112,7 +109,8 @@ public final class DownloadManifestsStep implements Step, ScriptExportable {
                 fetched.add(executor.submit(() -> {
                     ArtifactRepository.CachedFile file = ports.artifacts().fetch(download, TransferListener.noOp());
                     context.reportProgress(
-                            (double) done.incrementAndGet() / downloads.size(), done + " of " + downloads.size());
+                            (double) done.incrementAndGet() / downloads.size(),
+                            MessageKey.FILES_DOWNLOADED.of(done.get(), downloads.size()));
                     return file;
                 }));
             }

@@ -4,6 +4,8 @@ package dev.hearth.provision;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -73,15 +75,18 @@ public final class PullImagesStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         if (context.wasApplied()) {
-            return ProbeResult.satisfied("asked for");
+            return ProbeResult.satisfied(MessageKey.IMAGE_PULL_REQUESTED.of());
         }
         Set<String> required = requiredImages(context);
         Set<String> absent = new TreeSet<>(required);
         absent.removeAll(required.isEmpty() ? Set.of() : ports.shell(node).listImages());
         return absent.isEmpty()
-                ? ProbeResult.satisfied(required.isEmpty() ? "0 images absent" : required.size() + " images")
+                ? ProbeResult.satisfied(
+                        required.isEmpty()
+                                ? MessageKey.NO_IMAGES_TO_PULL.of()
+                                : MessageKey.IMAGES_PRESENT.of(required.size()))
                 : new ProbeResult.Needed(
-                        absent.size() + " images",
+                        MessageKey.IMAGES_TO_PULL.of(absent.size()),
                         absent.stream()
                                 .map(image -> new PlannedChange(PlannedChange.Verb.DOWNLOAD, image, node.name()))
                                 .toList());
@@ -93,13 +98,14 @@ public final class PullImagesStep implements Step {
         Set<String> required = requiredImages(context);
         int done = 0;
         for (String image : required) {
-            context.reportProgress((double) done++ / required.size(), image);
+            context.reportProgress((double) done++ / required.size(), Message.verbatim(image));
             try {
                 shell.runChecked(NodeCommands.pullImage(image));
-                context.log("pulled " + image);
+                context.log(MessageKey.IMAGE_PULLED.of(image));
             } catch (ProblemException e) {
-                context.log("not pulled: " + image + ", " + e.problem().code().id() + " "
-                        + e.problem().detail());
+                context.log(MessageKey.IMAGE_PULL_FAILED.of(
+                        image,
+                        Message.words(e.problem().code().id(), e.problem().detail())));
             }
         }
     }

@@ -27,8 +27,8 @@ class DrillCommandIT extends AbstractCommandTest {
         Files.writeString(Path.of(plan), Files.readString(Path.of(plan)) + "accepted: [node1/res.media]\n");
         assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
         assertEquals(ExitCodes.OK, run("drill", plan), this::output);
-        Matcher duration =
-                Pattern.compile("API silent [0-9.]+ s +(\\d+)\\.\\d s").matcher(out.toString());
+        Matcher duration = Pattern.compile("API server unavailable for [0-9.]+ s +(\\d+)\\.\\d s")
+                .matcher(out.toString());
         assertTrue(duration.find() && Integer.parseInt(duration.group(1)) >= 15, this::output);
     }
 }

@@ -310,7 +310,7 @@ class FaultScenariosIT {
         adapters.homelab().setFault(SimulatedFault.SEALING_KEY_LOST, false);
         assertEquals(Outcome.READY, apply(platform()), this::describeFailures);
         assertEquals(
-                Optional.of("0 keys; 1 in the kit"),
+                Optional.of("no sealing keys in the cluster, 1 in the recovery kit"),
                 events.stream()
                         .filter(RunEvent.StepActing.class::isInstance)
                         .map(RunEvent.StepActing.class::cast)

@@ -152,7 +152,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         adapters.homelab().clock().sleep(java.time.Duration.ofSeconds(70));
         assertEquals(
                 ExitCodes.OK, run("remove-node", plan, "node3", "--confirm", "node3", "--accept-quorum"), this::output);
-        assertTrue(out.toString().contains("away as before: node4"), this::output);
+        assertTrue(out.toString().contains("still offline: node4"), this::output);
     }
 
     @Test
@@ -222,7 +222,7 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
         build(3, "control-plane");
         String before = vipHolder();
         assertEquals(ExitCodes.OK, run("drill", plan), this::output);
-        Matcher measured = Pattern.compile(before + " -> (node\\d), API silent (\\d+\\.\\d) s")
+        Matcher measured = Pattern.compile(before + " to (node\\d), API server unavailable for (\\d+\\.\\d) s")
                 .matcher(out.toString());
         assertTrue(measured.find(), this::output);
         assertEquals(vipHolder(), measured.group(1));

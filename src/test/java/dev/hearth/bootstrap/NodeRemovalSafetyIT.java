@@ -49,7 +49,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
                 ExitCodes.CHANGES,
                 run("remove-node", plan, "node3", "--dry-run", "--accept-quorum", "--accept-volume-loss"),
                 this::output);
-        assertTrue(out.toString().contains("for good: PersistentVolume apps/data 5Gi"), this::output);
+        assertTrue(out.toString().contains("PersistentVolume apps/data 5Gi (lost permanently)"), this::output);
         assertEquals(
                 ExitCodes.OK, run("remove-node", plan, "node2", "--confirm", "node2", "--accept-quorum"), this::output);
         assertEquals(
@@ -73,7 +73,7 @@ class NodeRemovalSafetyIT extends AbstractCommandTest {
                 this::output);
         assertEquals(List.of("node1", "node3"), nodeNames());
         assertTrue(
-                out.toString().contains("node2 not reachable, k3s still on its disk")
+                out.toString().contains("node2 is unreachable, k3s is still installed on it")
                         && out.toString().contains("If you power it on, it rejoins the cluster automatically"),
                 this::output);
     }

@@ -44,7 +44,7 @@ class PracticeCommandIT {
     @Test
     void practiceBuildSucceeds() throws Exception {
         assertEquals(ExitCodes.OK, run("practice", "--headless"), err::toString);
-        assertTrue(out.toString().contains("3 Ready, 3 voters"), out::toString);
+        assertTrue(out.toString().contains("3 nodes Ready, 3 etcd members"), out::toString);
         List<JournalEntry> journal =
                 adapters.useCases().runPlan().history(adapters.initialDraft().name());
         assertTrue(

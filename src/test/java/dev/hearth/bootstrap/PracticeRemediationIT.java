@@ -90,8 +90,9 @@ class PracticeRemediationIT {
                         .anyMatch(event -> event instanceof RunEvent.StepWouldAct planned
                                 && planned.step().value().equals(step)
                                 && planned.changes().stream()
-                                        .anyMatch(change -> change.subject().contains(line)
-                                                && change.target().equals("node2"))),
+                                        .anyMatch(change ->
+                                                change.subject().english().contains(line)
+                                                        && change.target().equals("node2"))),
                 "the review shows it");
         assertTrue(adapters.homelab().hasFault(fault), "looking changes nothing");
 
@@ -101,7 +102,8 @@ class PracticeRemediationIT {
         assertTrue(
                 appliedSteps().indexOf(step) < appliedSteps().indexOf("node2/prepare"),
                 () -> appliedSteps().toString());
-        assertEquals(fault == SimulatedFault.CLOCK_OFF, log.contains("node2: clock set by +420.0 s"), log::toString);
+        assertEquals(
+                fault == SimulatedFault.CLOCK_OFF, log.contains("node2: clock adjusted by +420.0 s"), log::toString);
         assertEquals(RunEvent.Outcome.READY, run(withRemediation, RunEvent.Mode.APPLY), this::describeFailures);
         assertEquals(List.of(), appliedSteps());
         assertEquals(List.of(), inspect(withRemediation).unresolved(withRemediation));

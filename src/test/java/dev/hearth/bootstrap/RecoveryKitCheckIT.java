@@ -40,7 +40,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
         Secret passphrase =
                 adapters.secrets().find(SecretRef.recoveryPassphrase()).orElseThrow();
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
-        assertTrue(out.toString().contains("1/1 sealing keys open a test value"), this::output);
+        assertTrue(out.toString().contains("1 sealing key decrypts a test value"), this::output);
 
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan, "--json"), this::output);
         assertTrue(out.toString().contains("\"mode\":\"dry-run\""), "it goes on beside a run");
@@ -54,7 +54,7 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
                 ExitCodes.CHANGES,
                 run("kit", "check", folder.resolve("older.age").toString(), plan),
                 this::output);
-        assertTrue(err.toString().contains("sealing keys 0/1"), err::toString);
+        assertTrue(err.toString().contains("sealing keys (0 of 1 included)"), err::toString);
 
         Path draft =
                 Files.copy(Path.of(plan), adapters.clusters().folder("practice").resolve("draft.yaml"));
@@ -141,11 +141,11 @@ class RecoveryKitCheckIT extends AbstractCommandTest {
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--new-sealing-key", "--dry-run"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan, "--new-sealing-key"), this::output);
         assertTrue(
-                out.toString().contains("Repaired: cluster/sealing-key (another key is asked for)")
+                out.toString().contains("Repaired: cluster/sealing-key (new sealing key requested)")
                         && out.toString().contains("Replace your copies of the kit"),
                 this::output);
         assertEquals(ExitCodes.OK, run("kit", "check", kit.toString(), plan), this::output);
-        assertTrue(out.toString().contains("2/2 sealing keys open a test value"), this::output);
+        assertTrue(out.toString().contains("2 sealing keys decrypt a test value"), this::output);
         assertEquals(
                 ExitCodes.CHANGES,
                 run("kit", "check", folder.resolve("copy.age").toString(), plan),

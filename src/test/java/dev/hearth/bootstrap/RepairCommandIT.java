@@ -60,11 +60,19 @@ class RepairCommandIT extends AbstractCommandTest {
             shell.writeFile(K3sPaths.CONFIG, "0600", Secret.of(correctConfig));
         }
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
-        assertTrue(out.toString().contains("Restart k3s.service, API silent for some seconds (node1)"), this::output);
+        assertTrue(
+                out.toString().contains("Restart k3s.service (API server unavailable for a few seconds) (node1)"),
+                this::output);
         assertTrue(out.toString().contains("Restart k3s-agent.service (node4)"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Repaired: node1/reload (runs with another flannel-iface)"), this::output);
-        assertTrue(out.toString().contains("Repaired: node4/reload (runs with another flannel-iface)"), this::output);
+        assertTrue(
+                out.toString()
+                        .contains("Repaired: node1/reload (running settings differ from the plan: flannel-iface)"),
+                this::output);
+        assertTrue(
+                out.toString()
+                        .contains("Repaired: node4/reload (running settings differ from the plan: flannel-iface)"),
+                this::output);
     }
 
     /** k3s reads the mirrors only at startup. */
@@ -82,7 +90,7 @@ class RepairCommandIT extends AbstractCommandTest {
         assertFalse(shell.readFile(K3sPaths.REGISTRIES).orElseThrow().contains("ghcr.io"));
         assertTrue(
                 out.toString()
-                        .contains("Repaired: node2/reload (" + K3sPaths.REGISTRIES + " is newer than the process)"),
+                        .contains("Repaired: node2/reload (" + K3sPaths.REGISTRIES + " changed after k3s started)"),
                 this::output);
         assertEquals(ExitCodes.OK, run("apply", plan), this::output);
         assertTrue(out.toString().contains("Ready: 0 changes"), this::output);
@@ -103,7 +111,7 @@ class RepairCommandIT extends AbstractCommandTest {
             assertTrue(err.toString().contains("The k3s certificates have expired"), this::output);
         }
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Repaired: cluster/credentials (certificates ended "), this::output);
+        assertTrue(out.toString().contains("Repaired: cluster/credentials (certificates expired on "), this::output);
         assertEquals(ExitCodes.OK, run("status", plan), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertTrue(out.toString().contains("No configuration drift found."), this::output);
@@ -137,7 +145,7 @@ class RepairCommandIT extends AbstractCommandTest {
         adapters.homelab().clock().sleep(Duration.ofMinutes(2));
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Repaired: node1/reload (certificates end "), this::output);
+        assertTrue(out.toString().contains("Repaired: node1/reload (certificates expire on "), this::output);
     }
 
     @Test
@@ -175,7 +183,8 @@ class RepairCommandIT extends AbstractCommandTest {
                 ExitCodes.FINDINGS, run("repair", plan, "--accept-new-host-keys"), "whatever it shows is not its key");
         assertTrue(err.toString().contains("--host-key 192.168.5.12=SHA256:..."), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan, "--host-key", hostKeyOption(2)), this::output);
-        assertTrue(out.toString().contains("Repaired: node2/replace (machine without data, Ready="), this::output);
+        assertTrue(
+                out.toString().contains("Repaired: node2/replace (the machine has no k3s data, Ready="), this::output);
         assertEquals(
                 3,
                 api().nodes().stream()
@@ -201,9 +210,10 @@ class RepairCommandIT extends AbstractCommandTest {
         awaitSsh("192.168.5.12");
         adapters.homelab().clock().sleep(Duration.ofSeconds(30));
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
-        assertTrue(out.toString().contains("for good: PersistentVolume apps/data 5Gi"), this::output);
+        assertTrue(out.toString().contains("PersistentVolume apps/data 5Gi (lost permanently)"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
-        assertTrue(out.toString().contains("Repaired: node2/replace (machine without data, Ready="), this::output);
+        assertTrue(
+                out.toString().contains("Repaired: node2/replace (the machine has no k3s data, Ready="), this::output);
         assertEquals(
                 3,
                 api().nodes().stream()

@@ -4,6 +4,9 @@ package dev.hearth.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.bootstrap.JacksonJsonFormat;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -30,17 +33,25 @@ class RunPrinterTest {
                         new RunEvent.StepActing(
                                 STEP,
                                 1,
-                                "k3s active (running)",
-                                List.of(new PlannedChange(PlannedChange.Verb.CHANGE, "k3s.service stopped", "node2"))),
+                                Message.verbatim("k3s active (running)"),
+                                List.of(new PlannedChange(
+                                        PlannedChange.Verb.CHANGE,
+                                        MessageKey.UNIT_STOPPED.of("k3s.service"),
+                                        "node2"))),
                         new RunEvent.StepVerifying(
-                                STEP, 9, "pods in argocd", "Node node2 absent", Duration.ofSeconds(12)),
-                        new RunEvent.StepDone(STEP, "was stopped", Duration.ofSeconds(14)))
+                                STEP,
+                                9,
+                                MessageKey.PODS_IN_NAMESPACE.of("argocd"),
+                                MessageKey.NOT_FOUND.of("Node node2"),
+                                Duration.ofSeconds(12)),
+                        new RunEvent.StepDone(
+                                STEP, Evidence.of(MessageKey.ALREADY_STOPPED.of()), Duration.ofSeconds(14)))
                 .forEach(event -> printer.accept(new JournalEntry(1, Instant.EPOCH, event)));
         assertEquals(
                 List.of(
-                        "Läuft k3s active (running): Ändern k3s.service angehalten (node2)",
-                        "Verifiziert Pods in argocd: Node node2 fehlt 12.0 s",
-                        "Erledigt wurde angehalten 14.0 s"),
+                        "Läuft k3s active (running): Ändern k3s.service (stoppen und deaktivieren) (node2)",
+                        "Verifiziert Pods im Namespace argocd: Node node2 nicht gefunden 12.0 s",
+                        "Erledigt für diese Wiederherstellung bereits gestoppt 14.0 s"),
                 out.toString()
                         .lines()
                         .map(line ->

@@ -12,16 +12,22 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Compares current JSON lines with released ones. New lines, fields and steps are allowed; nothing else may differ. */
+/**
+ * Compares current JSON lines with released ones. New lines, fields and steps are allowed, and sentences may be
+ * reworded; nothing else may differ.
+ */
 final class ReleasedJson {
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     /** Events whose number and content depend on timing. Only their field names and types are compared. */
     private static final Set<String> SAMPLED_EVENTS = Set.of("step-probing", "step-progress", "step-verifying");
 
-    /** Steps that end with one of two messages, depending on whether the Secret is unsealed before the first poll. */
-    private static final Set<String> STEPS_WITH_VARYING_EVIDENCE =
-            Set.of("cluster/dns-credential", "cluster/repository-credential");
+    /** Fields with text for people. They must be present and not blank, but may be reworded. */
+    private static final Set<String> SENTENCE_FIELDS = Set.of("evidence", "why", "note", "polled", "answer");
+
+    /** Released change subjects that are phrases. All others are names, paths or commands, and must not change. */
+    private static final Pattern PHRASE_SUBJECT = Pattern.compile(
+            ".* put aside.*|etcd := .*|.* stopped|.*, API silent for some seconds|for good: .*|.*; own settings belong in .*");
 
     /** Parts of a text that change from run to run, or with the bundled component versions. */
     private static final Pattern VARYING_TEXT = Pattern.compile(String.join(
@@ -30,7 +36,6 @@ final class ReleasedJson {
             "\\d{8}-\\d{6}", // time stamp in a snapshot name
             "\\b[0-9a-f]{8,64}\\b", // checksum, commit id or Unix time
             "\\d+\\.\\d s\\b", // measured duration
-            "\\d+ files to write", // includes the repository's README, which may be reworded
             "(?<![\\d.])\\d+\\.\\d+\\.\\d+(?![\\d.])")); // version, but not an IP address
 
     private ReleasedJson() {}
@@ -71,9 +76,7 @@ final class ReleasedJson {
             return false;
         }
         boolean sampled = SAMPLED_EVENTS.contains(expected.path("event").asText());
-        boolean varyingEvidence =
-                STEPS_WITH_VARYING_EVIDENCE.contains(expected.path("step").asText())
-                        && expected.path("event").asText().equals("step-done");
+
         return expected.properties().stream().allMatch(field -> {
             JsonNode value = actual.path(field.getKey());
             return field.getValue().getNodeType() == value.getNodeType()
@@ -86,9 +89,7 @@ final class ReleasedJson {
                             field.getValue()
                                     .valueStream()
                                     .allMatch(step -> value.valueStream().anyMatch(step::equals));
-                        case "evidence" ->
-                            varyingEvidence ? !value.asText().isEmpty() : matches(field.getValue(), value);
-                        default -> sampled || matches(field.getValue(), value);
+                        default -> sampled || matchesField(field.getKey(), field.getValue(), value);
                     };
         });
     }
@@ -98,7 +99,8 @@ final class ReleasedJson {
         if (expected.isObject()) {
             return actual.isObject()
                     && expected.properties().stream()
-                            .allMatch(field -> matches(field.getValue(), actual.path(field.getKey())));
+                            .allMatch(field ->
+                                    matchesField(field.getKey(), field.getValue(), actual.path(field.getKey())));
         } else if (expected.isArray()) {
             return actual.isArray()
                     && expected.size() == actual.size()
@@ -107,6 +109,15 @@ final class ReleasedJson {
             return actual.isTextual() && mask(expected).equals(mask(actual));
         }
         return expected.equals(actual);
+    }
+
+    private static boolean matchesField(String name, JsonNode expected, JsonNode actual) {
+        boolean isSentence = expected.isTextual()
+                && !expected.asText().isBlank()
+                && (SENTENCE_FIELDS.contains(name)
+                        || (name.equals("subject")
+                                && PHRASE_SUBJECT.matcher(expected.asText()).matches()));
+        return isSentence ? actual.isTextual() && !actual.asText().isBlank() : matches(expected, actual);
     }
 
     private static String mask(JsonNode text) {

@@ -12,12 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReleasedJsonTest {
     private static final String LINE = """
             {"seq":7,"at":"2026-11-22T10:00:00Z","event":"step-done","step":"cluster/vip","took":"PT2S",\
-            "evidence":"v1.2.4 at 192.168.5.200","changes":[{"verb":"write"}],"attempt":1}""";
+            "evidence":"pong","changes":[{"verb":"write","subject":"v1.2.4 at 192.168.5.200"}],"attempt":1}""";
 
     @Test
-    void acceptsNewFieldsAndOtherTimesAndVersions() {
+    void acceptsNewFieldsAndOtherTimesVersionsAndSentences() {
         String current = LINE.replace("\"seq\":7", "\"seq\":9,\"new\":true")
                 .replace("PT2S", "PT3S")
+                .replace("pong", "reachable")
                 .replace("v1.2.4", "v1.3.0");
 
         assertEquals(List.of(), ReleasedJson.findMissing(List.of(LINE), List.of(current)));
@@ -28,6 +29,7 @@ class ReleasedJsonTest {
         "step-done,done",
         "cluster/vip,cluster/ip",
         "evidence,message",
+        "pong,' '",
         "5.200,5.201",
         "write,WRITE",
         "\"PT2S\",2.0",

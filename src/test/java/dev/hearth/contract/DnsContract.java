@@ -131,7 +131,7 @@ public abstract class DnsContract {
                 result.servers().stream()
                         .map(observation -> observation.server())
                         .toList());
-        assertTrue(result.evidence().startsWith("seen at ns1."));
+        assertTrue(result.propagationTimes().startsWith("ns1."));
         assertNull(result.splitHorizon());
         try (DnsApi api = apis().open(provider(), credential())) {
             assertEquals(List.of(), api.listTxtRecords(result.zone(), request.recordName()));

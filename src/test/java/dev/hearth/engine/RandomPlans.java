@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.StepId;
@@ -43,7 +44,11 @@ public final class RandomPlans {
                 }
             }
             RetryPolicy retryPolicy = new RetryPolicy(
-                    "world", Duration.ofMillis(500), Duration.ofSeconds(random.nextInt(90)), Duration.ofSeconds(10), 3);
+                    Message.verbatim("world"),
+                    Duration.ofMillis(500),
+                    Duration.ofSeconds(random.nextInt(90)),
+                    Duration.ofSeconds(10),
+                    3);
             infos.add(new StepInfo(id(i), "test", null, edges, held, retryPolicy));
         }
         return infos;

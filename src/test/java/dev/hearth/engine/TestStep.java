@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
@@ -41,12 +42,18 @@ public record TestStep(StepInfo info, ProbeFunction probeFunction, ApplyFunction
     }
 
     public static RetryPolicy defaultRetryPolicy() {
-        return new RetryPolicy("the world", Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(10), 3);
+        return new RetryPolicy(
+                Message.verbatim("the world"),
+                Duration.ofMillis(500),
+                Duration.ofSeconds(2),
+                Duration.ofSeconds(10),
+                3);
     }
 
     /** Returns a step that is already satisfied. */
     public static TestStep satisfied(String id, String... dependencies) {
-        return new TestStep(info(id, dependencies), context -> ProbeResult.satisfied("there"), context -> {});
+        return new TestStep(
+                info(id, dependencies), context -> ProbeResult.satisfied(Message.verbatim("there")), context -> {});
     }
 
     /** Returns a step that is needed until it has been applied. */
@@ -54,7 +61,9 @@ public record TestStep(StepInfo info, ProbeFunction probeFunction, ApplyFunction
         boolean[] done = new boolean[1];
         return new TestStep(
                 info(id, dependencies),
-                context -> done[0] ? ProbeResult.satisfied("made") : ProbeResult.needed("missing"),
+                context -> done[0]
+                        ? ProbeResult.satisfied(Message.verbatim("made"))
+                        : ProbeResult.needed(Message.verbatim("missing")),
                 context -> done[0] = true);
     }
 

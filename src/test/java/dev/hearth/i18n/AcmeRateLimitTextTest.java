@@ -4,6 +4,7 @@ package dev.hearth.i18n;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.DnsProvider;
@@ -79,13 +80,15 @@ class AcmeRateLimitTextTest {
     void describesExistingCertificateThatIsKept() {
         assertEquals(
                 TEXTS.get("budget.kept", Map.of("server", "ca.home.example.com", "evidence", "until 2027-01-01")),
-                AcmeRateLimitText.of(acmePlatform(PRIVATE_ACME), Optional.of("until 2027-01-01"), TEXTS));
+                AcmeRateLimitText.of(
+                        acmePlatform(PRIVATE_ACME), Optional.of(Message.verbatim("until 2027-01-01")), TEXTS));
     }
 
     @Test
     void privateCaMakesNoAcmeRequests() {
         assertEquals(
                 TEXTS.get("budget.own"),
-                AcmeRateLimitText.of(platformWith(new CertificateSource.PrivateCa()), Optional.of("x"), TEXTS));
+                AcmeRateLimitText.of(
+                        platformWith(new CertificateSource.PrivateCa()), Optional.of(Message.verbatim("x")), TEXTS));
     }
 }

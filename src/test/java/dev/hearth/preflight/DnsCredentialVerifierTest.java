@@ -45,7 +45,9 @@ class DnsCredentialVerifierTest {
     void waitsForAllServersAndRemovesRecord() throws Exception {
         account.texts.add("somebody else's");
         Result result = verify();
-        assertEquals("seen at ns1.example.com after 2.0 s, ns2.example.com after 5.0 s", result.evidence());
+        assertEquals(
+                "TXT record visible on ns1.example.com (2.0 s), ns2.example.com (5.0 s)",
+                result.evidence().english());
         assertEquals(0, result.leftovers());
         assertNull(result.splitHorizon());
         assertEquals(List.of("somebody else's"), account.texts);

@@ -62,7 +62,7 @@ class PullImagesStepTest {
                 needed.changes());
         step.apply(cluster);
         assertEquals(Set.of("quay.io/frr:2", "quay.io/metallb/speaker:1"), onNode);
-        assertEquals("2 images", evidenceOf(step.probe(cluster)));
+        assertEquals("2 images to pull", evidenceOf(step.probe(cluster)));
     }
 
     @Test
@@ -80,7 +80,7 @@ class PullImagesStepTest {
         assertEquals(Set.of("quay.io/metallb/speaker:1"), onNode);
         assertTrue(
                 cluster.log.stream()
-                        .anyMatch(line -> line.startsWith("not pulled: quay.io/frr:2") && line.contains("429")),
+                        .anyMatch(line -> line.startsWith("failed to pull quay.io/frr:2") && line.contains("429")),
                 cluster.log::toString);
     }
 }

@@ -350,8 +350,8 @@ class SimulatedCertificateIssuanceIT {
                 drifted.stream().map(event -> event.step().value()).toList());
         assertTrue(
                 drifted.stream()
-                        .allMatch(event ->
-                                event.drifted() && event.reason().contains("not renewed: dns-credential-forbidden, ")),
+                        .allMatch(event -> event.drifted()
+                                && event.reason().english().contains("renewal overdue: dns-credential-forbidden, ")),
                 drifted::toString);
 
         assertEquals(RunEvent.Outcome.FAILED, apply(withRoute53()));
@@ -471,7 +471,7 @@ class SimulatedCertificateIssuanceIT {
                 .filter(RunEvent.StepVerifying.class::isInstance)
                 .map(RunEvent.StepVerifying.class::cast)
                 .filter(event -> event.step().value().equals(step))
-                .map(RunEvent.StepVerifying::status)
+                .map(event -> event.status().english())
                 .toList();
     }
 

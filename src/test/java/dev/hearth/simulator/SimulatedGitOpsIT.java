@@ -213,7 +213,7 @@ class SimulatedGitOpsIT {
                 .filter(event -> event instanceof RunEvent.StepActing acting
                         && acting.step().value().equals("cluster/left-behind"))
                 .flatMap(event -> ((RunEvent.StepActing) event).changes().stream())
-                .map(change -> change.verb() + " " + change.subject() + " " + change.target())
+                .map(change -> change.verb() + " " + change.subject().english() + " " + change.target())
                 .toList();
         assertTrue(
                 changes.containsAll(List.of(

@@ -109,7 +109,9 @@ class SimulatedPlatformIT {
                 events.stream()
                         .anyMatch(event -> event instanceof RunEvent.StepWouldAct planned
                                 && planned.drifted()
-                                && planned.reason().equals("stale: sealing keys 1/2")),
+                                && planned.reason()
+                                        .english()
+                                        .equals("recovery kit is outdated: sealing keys (1 of 2 included)")),
                 () -> events.toString());
         assertEquals(RunEvent.Outcome.READY, apply(), this::describeFailures);
         assertEquals(
@@ -211,7 +213,7 @@ class SimulatedPlatformIT {
         List<RunEvent.StepVerifying> waits = events.stream()
                 .filter(RunEvent.StepVerifying.class::isInstance)
                 .map(RunEvent.StepVerifying.class::cast)
-                .filter(wait -> wait.status().matches(workload + " \\d+/\\d+ .*"))
+                .filter(wait -> wait.status().english().matches(workload + " \\d+/\\d+ .*"))
                 .toList();
         assertTrue(
                 waits.stream()
@@ -222,9 +224,12 @@ class SimulatedPlatformIT {
         assertEquals(
                 List.of(),
                 waits.stream()
-                        .filter(wait -> wait.pollTarget().matches(workload)
-                                && !wait.status().startsWith(wait.pollTarget() + " "))
-                        .map(wait -> wait.pollTarget() + ": " + wait.status())
+                        .filter(wait -> wait.pollTarget().english().matches(workload)
+                                && !wait.status()
+                                        .english()
+                                        .startsWith(wait.pollTarget().english() + " "))
+                        .map(wait -> wait.pollTarget().english() + ": "
+                                + wait.status().english())
                         .distinct()
                         .toList());
     }
@@ -294,7 +299,7 @@ class SimulatedPlatformIT {
                         mode,
                         new InMemoryJournal(),
                         entry -> events.add(entry.event()),
-                        line -> logLines.add(line.text()))
+                        line -> logLines.add(line.message().english()))
                 .await();
     }
 

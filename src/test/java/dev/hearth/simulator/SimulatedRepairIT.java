@@ -74,7 +74,9 @@ class SimulatedRepairIT {
         assertFalse(hasServiceLb());
         assertEquals(List.of("node2/config", "node2/reload"), appliedSteps().subList(0, 2));
         assertEquals(
-                List.of("/etc/rancher/k3s/config.yaml differs: disable", "runs with another disable"),
+                List.of(
+                        "/etc/rancher/k3s/config.yaml differs: disable",
+                        "running settings differ from the plan: disable"),
                 applyReasons().subList(0, 2));
         assertNoFurtherChanges();
     }
@@ -138,7 +140,8 @@ class SimulatedRepairIT {
                         .toList());
         assertTrue(
                 reloads.stream()
-                        .allMatch(applyEvent -> applyEvent.reason().matches("certificates end 20\\d\\d-\\d\\d-\\d\\d")),
+                        .allMatch(applyEvent ->
+                                applyEvent.reason().english().matches("certificates expire on 20\\d\\d-\\d\\d-\\d\\d")),
                 reloads::toString);
         assertTrue(reachableServerCounts.stream().allMatch(servers -> servers >= 2), reachableServerCounts::toString);
         assertNoFurtherChanges();
@@ -165,7 +168,8 @@ class SimulatedRepairIT {
         editConfig("node1", "tls-san: [", "tls-san: [\"192.168.5.200\", ");
         assertEquals(RunEvent.Outcome.READY, apply(), this::describeFailures);
         assertEquals("node1/reload", appliedSteps().getFirst());
-        assertEquals("runs with another tls-san", applyReasons().getFirst());
+        assertEquals(
+                "running settings differ from the plan: tls-san", applyReasons().getFirst());
         assertTrue(homelab.network()
                 .pingApi(Ipv4.of("192.168.5.11"), Duration.ofSeconds(1))
                 .orElseThrow()
@@ -185,7 +189,7 @@ class SimulatedRepairIT {
         assertEquals(RunEvent.Outcome.READY, apply(), this::describeFailures);
         assertEquals("cluster/standing", appliedSteps().getFirst());
         assertEquals(
-                "etcd knows other addresses: node1 192.168.5.31", applyReasons().getFirst());
+                "etcd has old IP addresses: node1 192.168.5.31", applyReasons().getFirst());
         assertTrue(
                 appliedSteps().containsAll(List.of("node1/config", "node1/replace", "node1/join-server")),
                 () -> appliedSteps().toString());
@@ -377,7 +381,7 @@ class SimulatedRepairIT {
     }
 
     private List<String> applyReasons() {
-        return applyEvents().stream().map(RunEvent.StepActing::reason).toList();
+        return applyEvents().stream().map(event -> event.reason().english()).toList();
     }
 
     private List<RunEvent.StepActing> applyEvents() {

@@ -59,7 +59,7 @@ public class RunPlan {
             PreparedPlan prepared, RunEvent.Mode mode, Consumer<JournalEntry> listener, Consumer<LogLine> log)
             throws ProblemException {
         Consumer<StepLogLine> stepLog =
-                line -> log.accept(LogLine.output(line.at(), line.step(), line.text(), prepared.plan()));
+                line -> log.accept(LogLine.output(line.at(), line.step(), line.message(), prepared.plan()));
         if (mode == RunEvent.Mode.DRY_RUN) {
             return new TransientRun(new Engine(clock, RunLimits.defaults())
                     .start(

@@ -10,21 +10,10 @@ import java.util.Optional;
  */
 public final class GitOwnershipMarker {
     public static final String FILE = ".hearth";
-    /**
-     * Precedes, in a step's evidence, the list of user-modified files whose workloads keep a different image than
-     * planned. The user must decide about those.
-     */
-    public static final String IMAGE_DRIFT_PREFIX = "with another image than planned: ";
 
     private static final String CLUSTER_PREFIX = "# Cluster: ";
 
     private GitOwnershipMarker() {}
-
-    /** Returns the files and their planned images from a step's evidence, or empty if there are none. */
-    public static Optional<String> findImageDrift(String evidence) {
-        int index = evidence.indexOf(IMAGE_DRIFT_PREFIX);
-        return index < 0 ? Optional.empty() : Optional.of(evidence.substring(index + IMAGE_DRIFT_PREFIX.length()));
-    }
 
     public static String formatClusterLine(String cluster) {
         return CLUSTER_PREFIX + cluster + "\n";

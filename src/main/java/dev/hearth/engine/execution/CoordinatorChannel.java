@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
@@ -24,5 +25,5 @@ interface CoordinatorChannel {
     /** Returns the failed step that is the root cause if the dependency did not succeed. */
     Optional<StepId> findRootFailure(StepId dependency);
 
-    void log(String line);
+    void log(Message line);
 }

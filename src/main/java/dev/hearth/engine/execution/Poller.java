@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepInfo;
@@ -19,7 +20,7 @@ final class Poller {
     private Duration lastProbeAt;
     private Duration waited = Duration.ZERO;
     private int probeCount;
-    private String lastStatus = "";
+    private Message lastStatus = Message.EMPTY;
     private Optional<Problem> lastSuspectedCause = Optional.empty();
     private Duration lastReportAt = Duration.ZERO;
 
@@ -37,9 +38,8 @@ final class Poller {
      * @param reason the result of the last probe; a leading poll target is removed so that it is not shown twice
      * @param suspectedCause the suspected cause of the delay
      */
-    boolean awaitNextPoll(String reason, Optional<Problem> suspectedCause) throws InterruptedException {
-        String targetPrefix = info.retryPolicy().pollTarget() + " ";
-        String status = reason.startsWith(targetPrefix) ? reason.substring(targetPrefix.length()) : reason;
+    boolean awaitNextPoll(Message reason, Optional<Problem> suspectedCause) throws InterruptedException {
+        Message status = reason.withoutSubject(info.retryPolicy().pollTarget());
         probeCount++;
         Duration now = clock.elapsed();
         addWaitTime(now.minus(lastProbeAt));
@@ -79,15 +79,9 @@ final class Poller {
 
     Problem timeoutProblem() {
         return Problem.blocking(
-                ProblemCode.STEP_TIMEOUT,
-                Map.of(
-                        "step",
-                        info.id().value(),
-                        "polled",
-                        info.retryPolicy().pollTarget(),
-                        "answer",
-                        lastStatus,
-                        "limit",
-                        timeout.toSeconds() + " s"));
+                        ProblemCode.STEP_TIMEOUT,
+                        Map.of("step", info.id().value(), "limit", timeout.toSeconds() + " s"))
+                .withArg("polled", info.retryPolicy().pollTarget())
+                .withArg("answer", lastStatus);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.StepId;
 import java.time.Instant;
 import java.util.function.Consumer;
@@ -16,7 +17,7 @@ record RunEnvironment(EngineClock clock, WriteLock writeLock, Consumer<StepLogLi
     }
 
     /** Logs a line. If the sink throws, only that line is lost. */
-    void log(StepId step, String line) {
+    void log(StepId step, Message line) {
         try {
             logSink.accept(new StepLogLine(now(), step, line));
         } catch (RuntimeException e) {

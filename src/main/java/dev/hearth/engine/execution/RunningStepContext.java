@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
@@ -51,7 +52,7 @@ final class RunningStepContext implements StepContext {
 
     /** Reports progress at most four times per second. Completion is always reported. */
     @Override
-    public synchronized void reportProgress(double fraction, String note) {
+    public synchronized void reportProgress(double fraction, Message note) {
         double clamped = Double.isNaN(fraction) ? 0 : Math.clamp(fraction, 0, 1);
         Duration now = clock.elapsed();
         if (clamped >= 1 || now.compareTo(nextProgressAt) >= 0) {
@@ -76,7 +77,7 @@ final class RunningStepContext implements StepContext {
     }
 
     @Override
-    public void log(String line) {
+    public void log(Message line) {
         channel.log(line);
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.MissingOutputException;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.PredictedOutput;
@@ -32,7 +33,7 @@ final class SpeculativeProbe implements StepContext {
     private final Runnable onFinished;
     private final Thread thread;
     private final CompletableFuture<Optional<ProbeResult.Satisfied>> result = new CompletableFuture<>();
-    private final List<String> logLines = new CopyOnWriteArrayList<>();
+    private final List<Message> logLines = new CopyOnWriteArrayList<>();
     /** The outputs that the probe requested but that were not available. */
     private final Set<OutputKey<?>> missingOutputs = ConcurrentHashMap.newKeySet();
     /** The predicted outputs that the probe used. */
@@ -162,7 +163,7 @@ final class SpeculativeProbe implements StepContext {
     }
 
     @Override
-    public void reportProgress(double fraction, String note) {
+    public void reportProgress(double fraction, Message note) {
         // Speculative probes are invisible to the user.
     }
 
@@ -182,7 +183,7 @@ final class SpeculativeProbe implements StepContext {
     }
 
     @Override
-    public void log(String line) {
+    public void log(Message line) {
         logLines.add(line);
     }
 }

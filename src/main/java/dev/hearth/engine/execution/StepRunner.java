@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -157,7 +159,7 @@ final class StepRunner {
                 info, limit.compareTo(FIRST_PROBE_TIMEOUT) < 0 ? limit : FIRST_PROBE_TIMEOUT, clock, channel);
         while (true) {
             Optional<Problem> problem = Optional.empty();
-            String status;
+            Message status;
             try {
                 ProbeResult probe = step.probe(context);
                 if (dryRun || !(probe instanceof ProbeResult.Unknown)) {
@@ -173,7 +175,7 @@ final class StepRunner {
                     return new ProbeResult.Unknown(pendingDependency.get(), List.of());
                 }
                 problem = Optional.of(e.problem());
-                status = e.problem().code().id();
+                status = Message.verbatim(e.problem().code().id());
             }
             throwIfCancelled();
             if (!poller.awaitNextPoll(status, Optional.empty())) {
@@ -182,7 +184,7 @@ final class StepRunner {
         }
     }
 
-    private StepResult applyWithRetries(String reason, List<PlannedChange> changes, Duration started)
+    private StepResult applyWithRetries(Message reason, List<PlannedChange> changes, Duration started)
             throws ProblemException, InterruptedException {
         throwIfCancelled();
         for (int attempt = 1;
@@ -217,8 +219,9 @@ final class StepRunner {
     private void backOff(int attempt, Problem transientFailure) throws InterruptedException {
         Duration backoff = info.retryPolicy().interval().multipliedBy(1L << Math.min(attempt - 1, 16));
         Duration bounded = backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF;
-        channel.log(transientFailure.code().id() + " " + transientFailure.args() + "; attempt " + (attempt + 1) + " of "
-                + info.retryPolicy().maxAttempts() + " in " + bounded.toMillis() + " ms");
+        channel.log(Message.clauses(
+                Message.words(transientFailure.code().id(), transientFailure.args()),
+                MessageKey.ATTEMPT.of(attempt + 1, info.retryPolicy().maxAttempts(), bounded.toMillis())));
         clock.sleep(bounded);
     }
 
@@ -228,7 +231,7 @@ final class StepRunner {
             Optional<Problem> suspectedCause;
             // A brief loss of connection is not shown as a cause. If it persists, the step fails with it.
             Optional<Problem> reportedCause = Optional.empty();
-            String status;
+            Message status;
             try {
                 ProbeResult probe = step.probe(context);
                 if (probe instanceof ProbeResult.Satisfied satisfied) {
@@ -249,7 +252,7 @@ final class StepRunner {
                     throw e;
                 }
                 suspectedCause = Optional.of(e.problem());
-                status = e.problem().code().id();
+                status = Message.verbatim(e.problem().code().id());
             }
             throwIfCancelled();
             if (!poller.awaitNextPoll(status, reportedCause)) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepId;
@@ -88,7 +89,7 @@ final class StepWorker implements CoordinatorChannel {
     }
 
     @Override
-    public void log(String line) {
+    public void log(Message line) {
         environment.log(id, line);
     }
 }

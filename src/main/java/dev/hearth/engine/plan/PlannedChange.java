@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
+import dev.hearth.domain.message.Message;
 import java.util.List;
 
 /**
@@ -9,8 +10,18 @@ import java.util.List;
  * @param verb the kind of change
  * @param subject the path, unit or Kubernetes object that is changed
  * @param target a node name, {@code cluster}, {@code repository} or {@code desktop}
+ * @param affectsAllNodes whether the change restarts pods on nodes that are not themselves changed
  */
-public record PlannedChange(Verb verb, String subject, String target) {
+public record PlannedChange(Verb verb, Message subject, String target, boolean affectsAllNodes) {
+    public PlannedChange(Verb verb, Message subject, String target) {
+        this(verb, subject, target, false);
+    }
+
+    /** Creates a change whose subject is a plain name, path or command, which is not translated. */
+    public PlannedChange(Verb verb, String name, String target) {
+        this(verb, Message.verbatim(name), target);
+    }
+
     /** The kind of change. The labels are in the text bundles under {@code verb.*}. */
     public enum Verb {
         DOWNLOAD,
@@ -25,11 +36,6 @@ public record PlannedChange(Verb verb, String subject, String target) {
         RESTART,
         JOIN,
         REMOVE
-    }
-
-    /** Returns whether the change restarts pods on nodes that are not themselves changed. */
-    public boolean affectsAllNodes() {
-        return verb == Verb.CHANGE && subject.startsWith("DaemonSet ");
     }
 
     /**

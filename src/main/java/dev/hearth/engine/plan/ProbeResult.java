@@ -1,20 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import java.util.List;
 
 /**
- * The result of a step's read-only probe. Evidence and reasons are short English facts in standard terms
- * ({@code Ready=True EtcdIsVoter=True}, {@code Node node2 absent}) rather than sentences. The UI translates them for
- * display in other languages.
+ * The result of a step's read-only probe. Evidence and reasons are short messages in standard terms ({@code Ready=True
+ * EtcdIsVoter=True}, {@code Node node2 not found}) rather than full sentences.
  */
 public sealed interface ProbeResult {
     /** The target is in the desired state. */
-    record Satisfied(StepOutputs outputs, String evidence) implements ProbeResult {}
+    record Satisfied(StepOutputs outputs, Evidence evidence) implements ProbeResult {
+        public Satisfied(StepOutputs outputs, Message evidence) {
+            this(outputs, Evidence.of(evidence));
+        }
+    }
 
     /** A change is needed, or was applied and has not taken effect yet. */
-    record Needed(String reason, List<PlannedChange> changes) implements ProbeResult {
+    record Needed(Message reason, List<PlannedChange> changes) implements ProbeResult {
         public Needed {
             changes = List.copyOf(changes);
         }
@@ -24,10 +31,10 @@ public sealed interface ProbeResult {
      * A change has not taken effect yet, and there is a suspected cause. It may resolve itself; otherwise the step
      * fails with it on timeout.
      */
-    record Stalled(String reason, Problem suspectedCause) implements ProbeResult {}
+    record Stalled(Message reason, Problem suspectedCause) implements ProbeResult {}
 
     /** The target was in the desired state and no longer is. Applying the step repairs it. */
-    record Drifted(String reason, List<PlannedChange> repair) implements ProbeResult {
+    record Drifted(Message reason, List<PlannedChange> repair) implements ProbeResult {
         public Drifted {
             repair = List.copyOf(repair);
         }
@@ -49,22 +56,22 @@ public sealed interface ProbeResult {
     }
 
     /** Returns a short description of the result. */
-    default String summary() {
+    default Message summary() {
         return switch (this) {
-            case Satisfied result -> result.evidence();
+            case Satisfied result -> result.evidence().message();
             case Needed result -> result.reason();
             case Stalled result -> result.reason();
             case Drifted result -> result.reason();
-            case Impossible result -> result.problem().code().id();
-            case Unknown result -> "unknown after " + result.after();
+            case Impossible result -> Message.verbatim(result.problem().code().id());
+            case Unknown result -> MessageKey.WAITING_FOR_STEP.of(result.after());
         };
     }
 
-    static ProbeResult satisfied(String evidence) {
-        return new Satisfied(StepOutputs.none(), evidence);
+    static ProbeResult satisfied(Message evidence, StepFact... facts) {
+        return new Satisfied(StepOutputs.none(), Evidence.of(evidence, facts));
     }
 
-    static ProbeResult needed(String reason, PlannedChange... changes) {
+    static ProbeResult needed(Message reason, PlannedChange... changes) {
         return new Needed(reason, List.of(changes));
     }
 }

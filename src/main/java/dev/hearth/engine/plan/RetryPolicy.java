@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
+import dev.hearth.domain.message.Message;
 import java.time.Duration;
 
 /**
@@ -13,21 +14,31 @@ import java.time.Duration;
  * @param maxAttempts how often apply is attempted if it fails with a transient problem; at least 1
  */
 public record RetryPolicy(
-        String pollTarget, Duration interval, Duration expectedDuration, Duration timeout, int maxAttempts) {
+        Message pollTarget, Duration interval, Duration expectedDuration, Duration timeout, int maxAttempts) {
     public RetryPolicy {
         if (interval.isZero() || interval.isNegative() || timeout.isNegative() || maxAttempts < 1) {
-            throw new IllegalArgumentException(
-                    "no such patience: every " + interval + ", limit " + timeout + ", attempts " + maxAttempts);
+            throw new IllegalArgumentException("invalid retry policy: interval " + interval + ", timeout " + timeout
+                    + ", attempts " + maxAttempts);
         }
     }
 
     /** Returns the policy for a step whose change takes effect by the time apply returns. */
-    public static RetryPolicy immediate(String pollTarget) {
+    public static RetryPolicy immediate(Message pollTarget) {
         return new RetryPolicy(pollTarget, Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(10), 3);
     }
 
+    /** As {@link #immediate(Message)}, for a target that is a plain name, URL or command. */
+    public static RetryPolicy immediate(String name) {
+        return immediate(Message.verbatim(name));
+    }
+
     /** Returns a policy that polls twice per second. */
-    public static RetryPolicy pollUntil(Duration timeout, Duration expectedDuration, String pollTarget) {
+    public static RetryPolicy pollUntil(Duration timeout, Duration expectedDuration, Message pollTarget) {
         return new RetryPolicy(pollTarget, Duration.ofMillis(500), expectedDuration, timeout, 3);
+    }
+
+    /** As {@link #pollUntil(Duration, Duration, Message)}, for a target that is a plain name, URL or command. */
+    public static RetryPolicy pollUntil(Duration timeout, Duration expectedDuration, String name) {
+        return pollUntil(timeout, expectedDuration, Message.verbatim(name));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.plan;
 
+import dev.hearth.domain.message.Message;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public interface StepContext {
      * @param fraction 0 to 1
      * @param note a short fact, such as {@code 41 of 62 MB}
      */
-    void reportProgress(double fraction, String note);
+    void reportProgress(double fraction, Message note);
 
     /** Sleeps during an apply whose second half depends on the effect of the first. */
     void sleep(Duration duration) throws InterruptedException;
@@ -59,5 +60,5 @@ public interface StepContext {
     }
 
     /** Writes a log line, which must not contain secrets. */
-    void log(String line);
+    void log(Message line);
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -28,13 +30,14 @@ public sealed interface RunEvent {
 
     record StepProbing(StepId step) implements StepEvent {}
 
-    record StepSatisfied(StepId step, String evidence) implements StepEvent {}
+    record StepSatisfied(StepId step, Evidence evidence) implements StepEvent {}
 
     /**
      * A dry run found that the step would make changes. {@code drifted} means that its target was in the desired state
      * earlier.
      */
-    record StepWouldAct(StepId step, String reason, List<PlannedChange> changes, boolean drifted) implements StepEvent {
+    record StepWouldAct(StepId step, Message reason, List<PlannedChange> changes, boolean drifted)
+            implements StepEvent {
         public StepWouldAct {
             changes = List.copyOf(changes);
         }
@@ -57,7 +60,7 @@ public sealed interface RunEvent {
      *
      * @param attempt starts at 1
      */
-    record StepActing(StepId step, int attempt, String reason, List<PlannedChange> changes) implements StepEvent {
+    record StepActing(StepId step, int attempt, Message reason, List<PlannedChange> changes) implements StepEvent {
         public StepActing {
             changes = List.copyOf(changes);
         }
@@ -68,7 +71,7 @@ public sealed interface RunEvent {
      *
      * @param fraction 0 to 1
      */
-    record StepProgress(StepId step, double fraction, String note) implements StepEvent {}
+    record StepProgress(StepId step, double fraction, Message note) implements StepEvent {}
 
     /**
      * The step is polling, after an apply or for its first probe result. The event is sent when the status changes and
@@ -83,18 +86,18 @@ public sealed interface RunEvent {
     record StepVerifying(
             StepId step,
             int attempt,
-            String pollTarget,
-            String status,
+            Message pollTarget,
+            Message status,
             Duration waited,
             @Nullable Problem suspectedCause)
             implements StepEvent {
         /** Creates the event without a suspected cause. */
-        public StepVerifying(StepId step, int attempt, String pollTarget, String status, Duration waited) {
+        public StepVerifying(StepId step, int attempt, Message pollTarget, Message status, Duration waited) {
             this(step, attempt, pollTarget, status, waited, null);
         }
     }
 
-    record StepDone(StepId step, String evidence, Duration duration) implements StepEvent {}
+    record StepDone(StepId step, Evidence evidence, Duration duration) implements StepEvent {}
 
     record StepFailed(StepId step, Problem problem) implements StepEvent {}
 

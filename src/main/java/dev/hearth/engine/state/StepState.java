@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -24,7 +26,7 @@ public record StepState(
         Work work,
         Progress progress,
         Poll poll,
-        String evidence,
+        Evidence evidence,
         @Nullable Problem failure,
         @Nullable StepId rootFailure,
         @Nullable Instant started,
@@ -34,10 +36,10 @@ public record StepState(
     /** The state before any event. */
     static final StepState INITIAL = new StepState(
             StepStatus.WAITING,
-            new Work(0, "", List.of(), false, ""),
-            new Progress(0, ""),
-            new Poll(0, "", "", Duration.ZERO),
-            "",
+            new Work(0, Message.EMPTY, List.of(), false, ""),
+            new Progress(0, Message.EMPTY),
+            new Poll(0, Message.EMPTY, Message.EMPTY, Duration.ZERO),
+            Evidence.NONE,
             null,
             null,
             null,
@@ -51,7 +53,7 @@ public record StepState(
      * @param drifted whether the target was in the desired state earlier
      * @param knownAfter the step or output that a dry run needs in order to probe this step; empty if none
      */
-    public record Work(int attempt, String reason, List<PlannedChange> changes, boolean drifted, String knownAfter) {
+    public record Work(int attempt, Message reason, List<PlannedChange> changes, boolean drifted, String knownAfter) {
         public Work {
             changes = List.copyOf(changes);
         }
@@ -62,7 +64,7 @@ public record StepState(
      *
      * @param fraction 0 to 1, for the current attempt
      */
-    public record Progress(double fraction, String note) {}
+    public record Progress(double fraction, Message note) {}
 
     /**
      * The latest poll of a step.
@@ -74,11 +76,11 @@ public record StepState(
      */
     public record Poll(
             int probeCount,
-            String pollTarget,
-            String status,
+            Message pollTarget,
+            Message status,
             Duration waited,
             @Nullable Problem suspectedCause) {
-        public Poll(int probeCount, String pollTarget, String status, Duration waited) {
+        public Poll(int probeCount, Message pollTarget, Message status, Duration waited) {
             this(probeCount, pollTarget, status, waited, null);
         }
     }
@@ -128,7 +130,7 @@ public record StepState(
             case RunEvent.StepActing e ->
                 with(StepStatus.ACTING)
                         .with(new Work(e.attempt(), e.reason(), e.changes(), false, ""))
-                        .with(new Progress(0, ""));
+                        .with(new Progress(0, Message.EMPTY));
             case RunEvent.StepProgress e ->
                 with(new Progress(e.fraction(), e.note())).withMinCompletion((int) (800 * e.fraction()));
             case RunEvent.StepVerifying e -> withPoll(e, expectedDuration);
@@ -137,7 +139,7 @@ public record StepState(
             case RunEvent.StepWouldAct e ->
                 finish(StepStatus.NEEDED, at).with(new Work(0, e.reason(), e.changes(), e.drifted(), ""));
             case RunEvent.StepUnknown e ->
-                finish(StepStatus.NEEDED, at).with(new Work(0, "", e.changes(), false, e.after()));
+                finish(StepStatus.NEEDED, at).with(new Work(0, Message.EMPTY, e.changes(), false, e.after()));
             case RunEvent.StepFailed e -> finish(StepStatus.FAILED, at).withFailure(e.problem(), null);
             case RunEvent.StepSkipped e -> finish(StepStatus.SKIPPED, at).withFailure(null, e.rootFailure());
             case RunEvent.StepCancelled e -> finish(StepStatus.CANCELLED, at);
@@ -197,7 +199,7 @@ public record StepState(
                 status, work, updated, poll, evidence, failure, rootFailure, started, ended, completedPermille);
     }
 
-    private StepState withEvidence(String newEvidence) {
+    private StepState withEvidence(Evidence newEvidence) {
         return new StepState(
                 status, work, progress, poll, newEvidence, failure, rootFailure, started, ended, completedPermille);
     }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.state;
 
+import dev.hearth.domain.message.Evidence;
 import dev.hearth.engine.plan.StepId;
 import java.time.Instant;
 import java.util.HashMap;
@@ -37,8 +38,8 @@ public final class UnfinishedRuns {
      *
      * @param entries the entries of one journal
      */
-    public static Map<StepId, String> completedSteps(Iterable<JournalEntry> entries) {
-        Map<StepId, String> evidenceByStep = new HashMap<>();
+    public static Map<StepId, Evidence> completedSteps(Iterable<JournalEntry> entries) {
+        Map<StepId, Evidence> evidenceByStep = new HashMap<>();
         for (JournalEntry entry : entries) {
             switch (entry.event()) {
                 case RunEvent.StepSatisfied satisfied -> evidenceByStep.put(satisfied.step(), satisfied.evidence());

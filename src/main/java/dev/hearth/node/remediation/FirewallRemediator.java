@@ -3,6 +3,8 @@ package dev.hearth.node.remediation;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.node.ScriptOutput;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +27,9 @@ final class FirewallRemediator implements Remediator {
                     output.all("fw.trusted")));
         }
         if (actions.isEmpty()) {
-            return new RemediationStatus.NotNeeded(
-                    tools.isEmpty() ? "-" : String.join(", ", tools) + ": " + required.size() + "/" + required.size());
+            return new RemediationStatus.NotNeeded(Message.verbatim(
+                    tools.isEmpty() ? "-" : String.join(", ", tools) + ": " + required.size() + "/" + required.size()));
         }
-        return new RemediationStatus.Needed(String.join(", ", tools) + " lacks " + actions.size(), actions);
+        return new RemediationStatus.Needed(MessageKey.FIREWALL_RULES_MISSING.of(tools, actions.size()), actions);
     }
 }

@@ -3,6 +3,7 @@ package dev.hearth.node.remediation;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -32,7 +33,7 @@ final class MemoryCgroupRemediator implements Remediator {
                 .filter(controller -> !available.contains(controller))
                 .toList();
         if (!missingControllers.contains("memory")) {
-            return new RemediationStatus.NotNeeded("memory in cgroup.controllers");
+            return new RemediationStatus.NotNeeded(MessageKey.MEMORY_CGROUP_ENABLED.of());
         }
         Optional<KernelCommandLine> file = output.first("boot.text")
                 .flatMap(MemoryCgroupRemediator::decode)
@@ -61,7 +62,7 @@ final class MemoryCgroupRemediator implements Remediator {
                     path + ": + " + String.join(" ", missing)));
         }
         actions.add(new RemediationStatus.Action(RemediationCommands.reboot(), "systemctl reboot"));
-        return new RemediationStatus.Needed("cgroup.controllers without memory", actions);
+        return new RemediationStatus.Needed(MessageKey.MEMORY_CGROUP_DISABLED.of(), actions);
     }
 
     private static Optional<KernelCommandLine> decode(String base64) {

@@ -3,6 +3,8 @@ package dev.hearth.node.remediation;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.node.ScriptOutput;
@@ -28,17 +30,17 @@ final class StaleVipRemediator implements Remediator {
                         .toList());
         List<String> activeServices = output.all("busy");
         if (assignments.isEmpty()) {
-            return new RemediationStatus.NotNeeded(vip + " absent");
+            return new RemediationStatus.NotNeeded(MessageKey.VIP_NOT_ASSIGNED.of(vip));
         }
         if (!activeServices.isEmpty()) {
-            return new RemediationStatus.NotNeeded(found + ", " + String.join(", ", activeServices));
+            return new RemediationStatus.NotNeeded(Message.verbatim(found + ", " + String.join(", ", activeServices)));
         }
         if (assignments.stream().anyMatch(fields -> !fields[1].equals(vip + "/32"))) {
             return new RemediationStatus.Unsupported(
                     Problem.blocking(ProblemCode.MEND_VIP_CONFIGURED, Map.of("node", node.name(), "found", found)));
         }
         return new RemediationStatus.Needed(
-                found,
+                Message.verbatim(found),
                 assignments.stream()
                         .map(fields ->
                                 RemediationStatus.Action.of(RemediationCommands.removeAddress(fields[1], fields[0])))

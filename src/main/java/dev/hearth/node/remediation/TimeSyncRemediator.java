@@ -3,6 +3,7 @@ package dev.hearth.node.remediation;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.node.ScriptOutput;
@@ -18,7 +19,7 @@ final class TimeSyncRemediator implements Remediator {
     @Override
     public RemediationStatus evaluate(ClusterSpec spec, NodeSpec node, ScriptOutput output) {
         if (isYes(output, "time.synced")) {
-            return new RemediationStatus.NotNeeded("NTPSynchronized=yes");
+            return new RemediationStatus.NotNeeded(Message.verbatim("NTPSynchronized=yes"));
         }
         if (!isYes(output, "time.can")) {
             return new RemediationStatus.Unsupported(
@@ -26,10 +27,10 @@ final class TimeSyncRemediator implements Remediator {
         }
         return isYes(output, "time.ntp")
                 ? new RemediationStatus.Pending(
-                        "NTP=yes NTPSynchronized=no",
+                        Message.verbatim("NTP=yes NTPSynchronized=no"),
                         Problem.blocking(ProblemCode.MEND_TIME_UNSYNCED, Map.of("node", node.name())))
                 : new RemediationStatus.Needed(
-                        "NTP=no NTPSynchronized=no",
+                        Message.verbatim("NTP=no NTPSynchronized=no"),
                         List.of(RemediationStatus.Action.of(RemediationCommands.enableNtp())));
     }
 

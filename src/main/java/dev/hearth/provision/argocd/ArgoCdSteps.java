@@ -3,6 +3,8 @@ package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -54,7 +56,7 @@ public final class ArgoCdSteps {
                         PlatformStepIds.ADMIN_PASSWORD,
                         1,
                         1,
-                        ArgoCdManifests.INITIAL_PASSWORD.toString(),
+                        Message.verbatim(ArgoCdManifests.INITIAL_PASSWORD.toString()),
                         Edge.hard(PlatformStepIds.ARGO_CD, "welcome")),
                 PasswordFile.ofArgoCd(services.recoveryStorage().folder()),
                 spec,
@@ -65,9 +67,9 @@ public final class ArgoCdSteps {
                             PlatformStepIds.REPOSITORY_CREDENTIAL,
                             2,
                             2,
-                            ArgoCdManifests.repositorySecret(repository.url(), Map.of())
+                            Message.verbatim(ArgoCdManifests.repositorySecret(repository.url(), Map.of())
                                     .ref()
-                                    .toString(),
+                                    .toString()),
                             Edge.hard(PlatformStepIds.ARGO_CD, "namespace"),
                             Edge.hard(PlatformStepIds.SEALED_SECRETS, "controller")),
                     repository,
@@ -125,7 +127,7 @@ public final class ArgoCdSteps {
                 PlatformStepIds.ARGO_CD_UI,
                 3,
                 3,
-                "https://" + platform.host(ArgoCdManifests.HOST) + "/",
+                Message.verbatim("https://" + platform.host(ArgoCdManifests.HOST) + "/"),
                 Edge.hard(PlatformStepIds.ARGO_CD, "serves"),
                 Edge.hard(PlatformStepIds.TRAEFIK_ADDRESS, "address"),
                 Edge.hard(PlatformStepIds.TRAEFIK_CRDS, "definitions"));
@@ -172,7 +174,7 @@ public final class ArgoCdSteps {
                                 PlatformStepIds.APPLICATIONS,
                                 6,
                                 15,
-                                "Application argocd/*",
+                                Message.verbatim("Application argocd/*"),
                                 Edge.hard(PlatformStepIds.REPOSITORY, "pushed"),
                                 Edge.hard(PlatformStepIds.REPOSITORY_CREDENTIAL, "read")),
                         treeBuilder),
@@ -181,7 +183,7 @@ public final class ArgoCdSteps {
                                 PlatformStepIds.AUTO_SYNC,
                                 6,
                                 10,
-                                "Application argocd/root",
+                                Message.verbatim("Application argocd/root"),
                                 Edge.hard(PlatformStepIds.APPLICATIONS, "no-difference")),
                         treeBuilder),
                 new VerifyGitSyncStep(
@@ -189,7 +191,7 @@ public final class ArgoCdSteps {
                                 PlatformStepIds.GIT_SYNC_CHECK,
                                 8,
                                 15,
-                                "ConfigMap argocd/hearth-proof",
+                                Message.verbatim("ConfigMap argocd/hearth-proof"),
                                 Edge.hard(PlatformStepIds.AUTO_SYNC, "automatic")),
                         treeBuilder,
                         repository));
@@ -202,7 +204,7 @@ public final class ArgoCdSteps {
             PlannedRepository repository,
             Edge... edges) {
         return new WriteRepositoryStep(
-                info(PlatformStepIds.REPOSITORY, 5, 5, repository.url(), edges),
+                info(PlatformStepIds.REPOSITORY, 5, 5, Message.verbatim(repository.url()), edges),
                 treeBuilder,
                 repository,
                 spec.name(),
@@ -222,17 +224,18 @@ public final class ArgoCdSteps {
      * Requests the Argo CD UI from the workstation. Returns a description of the failure, or empty if it responds with
      * 200.
      */
-    private static Optional<String> findUiFailure(Ipv4 traefik, String host, LocalNetwork network)
+    private static Optional<Message> findUiFailure(Ipv4 traefik, String host, LocalNetwork network)
             throws InterruptedException {
         Optional<LocalNetwork.HttpResult> response =
                 network.httpGet(new LocalNetwork.HttpTarget(traefik, host, true, "/"), UI_TIMEOUT);
         return response.filter(found -> found.status() == 200).isPresent()
                 ? Optional.empty()
-                : Optional.of("https://" + host + "/ "
-                        + response.map(found -> String.valueOf(found.status())).orElse("silent"));
+                : Optional.of(Message.words(
+                        "https://" + host + "/",
+                        response.map(found -> Message.verbatim(found.status())).orElse(MessageKey.NO_RESPONSE.of())));
     }
 
-    private static StepInfo info(StepId id, int minutes, int seconds, String pollTarget, Edge... edges) {
+    private static StepInfo info(StepId id, int minutes, int seconds, Message pollTarget, Edge... edges) {
         return StepInfos.onCluster(
                 id,
                 COMPONENT,

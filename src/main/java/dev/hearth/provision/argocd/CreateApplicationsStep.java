@@ -4,6 +4,8 @@ package dev.hearth.provision.argocd;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -71,13 +73,13 @@ final class CreateApplicationsStep implements Step {
             }
         }
         if (!changes.isEmpty()) {
-            return new ProbeResult.Needed(changes.size() + " Applications", changes);
+            return new ProbeResult.Needed(MessageKey.APPLICATIONS_TO_APPLY.of(changes.size()), changes);
         }
         List<PlannedChange> removals = PrunePlan.of(
                         obsolete, treeBuilder.api(context).objects(), treeBuilder.gitOpsRepository())
                 .changes();
         if (!removals.isEmpty()) {
-            return new ProbeResult.Needed(removals.size() + " objects that the repository has no longer", removals);
+            return new ProbeResult.Needed(MessageKey.OBJECTS_TO_PRUNE.of(removals.size()), removals);
         }
         // Differences that the user committed to Git are applied when automatic sync is enabled.
         boolean anyOutOfSync = waiting.stream()
@@ -98,15 +100,14 @@ final class CreateApplicationsStep implements Step {
                 return new ProbeResult.Impossible(problem.get());
             }
         }
-        String summary = waiting.stream()
-                .map(ApplicationStatus::summary)
-                .reduce((all, next) -> all + "; " + next)
-                .orElse("");
+        Message summary =
+                Message.clauses(waiting.stream().map(ApplicationStatus::summary).toList());
         return waiting.isEmpty()
-                ? ProbeResult.satisfied(tree.components().size() + " Applications Synced"
-                        + (userModifiedCount > 0
-                                ? ", " + userModifiedCount + " to be as in Git"
-                                : automatic > 0 ? ", " + automatic + " of them handed over" : ", no difference"))
+                ? ProbeResult.satisfied(Message.list(
+                        MessageKey.APPLICATIONS_SYNCED.of(tree.components().size()),
+                        userModifiedCount > 0
+                                ? MessageKey.CUSTOMIZED_AWAITING_SYNC.of(userModifiedCount)
+                                : automatic > 0 ? MessageKey.AUTO_SYNC_ENABLED.of(automatic) : MessageKey.NO_DIFF.of()))
                 : ProbeResult.needed(summary);
     }
 
@@ -136,8 +137,8 @@ final class CreateApplicationsStep implements Step {
                     return manifest;
                 });
                 KubernetesManifest application = tree.application(part, false);
-                context.log("apply " + application.ref() + " for "
-                        + part.manifests().size() + " objects");
+                context.log(MessageKey.APPLYING_APPLICATION.of(
+                        application.ref(), part.manifests().size()));
                 api.apply(application);
                 refresh(api, part.name());
             }
@@ -161,7 +162,7 @@ final class CreateApplicationsStep implements Step {
             if (findApplication(api, name)
                     .filter(found -> !found.syncsFrom(tree.url(), tree.branch()))
                     .isPresent()) {
-                context.log("remove " + ArgoCdManifests.application(name) + ", which follows another place");
+                context.log(MessageKey.DELETING_FOR_OTHER_SOURCE.of(ArgoCdManifests.application(name)));
                 api.objects().delete(ArgoCdManifests.application(name));
             }
         }
@@ -170,7 +171,7 @@ final class CreateApplicationsStep implements Step {
         for (LiveObject sealed : api.objects().list(current.apiVersion(), current.kind(), current.namespace(), "")) {
             if (ArgoCdManifests.isRepositorySecret(sealed.ref())
                     && !sealed.ref().equals(current)) {
-                context.log("remove " + sealed.ref() + ", of another place");
+                context.log(MessageKey.DELETING_FOR_OTHER_SOURCE.of(sealed.ref()));
                 api.objects().delete(sealed.ref());
             }
         }

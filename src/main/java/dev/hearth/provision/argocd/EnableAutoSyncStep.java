@@ -2,6 +2,8 @@
 package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -61,7 +63,7 @@ final class EnableAutoSyncStep implements Step {
             }
         }
         if (!changes.isEmpty()) {
-            return new ProbeResult.Needed(changes.size() + " Applications without automatic sync", changes);
+            return new ProbeResult.Needed(MessageKey.AUTO_SYNC_DISABLED.of(changes.size()), changes);
         }
         PodSnapshot snapshot = PodSnapshot.load(api);
         if (context.wasApplied()) {
@@ -72,11 +74,12 @@ final class EnableAutoSyncStep implements Step {
             }
         }
         return waiting.isEmpty()
-                ? ProbeResult.satisfied(syncedCount + " Applications Synced/Healthy"
-                        + (context.wasApplied() && snapshot.count() > 0
-                                ? ", " + snapshot.count() + " pods the same"
-                                : ""))
-                : ProbeResult.needed(String.join("; ", waiting));
+                ? ProbeResult.satisfied(Message.list(
+                        MessageKey.APPLICATIONS_HEALTHY.of(syncedCount),
+                        context.wasApplied() && snapshot.count() > 0
+                                ? MessageKey.PODS_NOT_RESTARTED.of(snapshot.count())
+                                : Message.EMPTY))
+                : ProbeResult.needed(Message.clauses(waiting));
     }
 
     @Override
@@ -90,7 +93,7 @@ final class EnableAutoSyncStep implements Step {
             api.apply(tree.application(part, true));
         }
         KubernetesManifest root = tree.root();
-        context.log("apply " + root.ref());
+        context.log(MessageKey.APPLYING.of(root.ref()));
         api.apply(root);
     }
 

@@ -6,6 +6,7 @@ import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
@@ -149,12 +150,12 @@ final class GitTreeBuilder {
     }
 
     /** Returns the steps that are no longer satisfied, each with the reason. */
-    List<String> findUnsatisfiedSteps(StepContext context) throws ProblemException, InterruptedException {
+    List<Message> findUnsatisfiedSteps(StepContext context) throws ProblemException, InterruptedException {
         return Parallel.map(gitManagedSteps(), step -> {
                     ProbeResult result = step.probe(context);
                     return result instanceof ProbeResult.Satisfied
-                            ? Optional.<String>empty()
-                            : Optional.of(step.info().id().value() + ": " + result.summary());
+                            ? Optional.<Message>empty()
+                            : Optional.of(Message.join(": ", step.info().id(), result.summary()));
                 })
                 .stream()
                 .flatMap(Optional::stream)

@@ -3,6 +3,8 @@ package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.PlannedChange;
@@ -57,7 +59,8 @@ final class SaveAdminPasswordStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         if (objects(context).get(ArgoCdManifests.INITIAL_PASSWORD).isPresent()) {
-            return new ProbeResult.Needed(ArgoCdManifests.INITIAL_PASSWORD + " in the cluster", plannedChanges());
+            return new ProbeResult.Needed(
+                    MessageKey.STILL_IN_CLUSTER.of(ArgoCdManifests.INITIAL_PASSWORD), plannedChanges());
         }
         // Argo CD creates the Secret when it starts, so its absence before that means nothing.
         context.requireSucceeded(PlatformStepIds.ARGO_CD);
@@ -65,8 +68,12 @@ final class SaveAdminPasswordStep implements Step {
         return new ProbeResult.Satisfied(
                 saved.map(password -> StepOutputs.of(PlatformOutputKeys.ADMIN_PASSWORD, password))
                         .orElse(StepOutputs.none()),
-                ArgoCdManifests.INITIAL_PASSWORD + " removed"
-                        + (saved.isPresent() ? ", saved in " + file.path().getFileName() : ""));
+                Message.list(
+                        MessageKey.REMOVED.of(ArgoCdManifests.INITIAL_PASSWORD),
+                        saved.isPresent()
+                                ? MessageKey.PASSWORD_SAVED.of(
+                                        String.valueOf(file.path().getFileName()))
+                                : Message.EMPTY));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hearth.provision.argocd;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
@@ -19,6 +20,7 @@ import dev.hearth.provision.sealedsecrets.SecretSealing;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 
 /** Gives Argo CD its repository credential as a SealedSecret. The probe inspects the decrypted Secret. */
 final class SealRepositoryCredentialStep implements Step {
@@ -56,9 +58,8 @@ final class SealRepositoryCredentialStep implements Step {
         SealedSecretSpec desired = desiredSecret(repository);
         Optional<LiveObject> secret = api.objects().get(desired.secretRef());
         return secret.filter(desired::matchesSecret).isPresent()
-                ? ProbeResult.satisfied(desired.secretRef() + " unsealed, "
-                        + String.join(
-                                " ", new java.util.TreeSet<>(desired.data().keySet())))
+                ? ProbeResult.satisfied(MessageKey.UNSEALED.of(
+                        desired.secretRef(), new TreeSet<>(desired.data().keySet())))
                 : delegate.probe(context);
     }
 

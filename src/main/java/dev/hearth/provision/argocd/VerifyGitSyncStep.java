@@ -4,6 +4,8 @@ package dev.hearth.provision.argocd;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -68,14 +70,14 @@ final class VerifyGitSyncStep implements Step {
         if (verifiedCommit.isPresent() && context.wasApplied()) {
             // This also records what Argo CD wrote into the objects, so that the next probe need not compare them
             // again.
-            List<String> unsatisfied = treeBuilder.findUnsatisfiedSteps(context);
+            List<Message> unsatisfied = treeBuilder.findUnsatisfiedSteps(context);
             if (!unsatisfied.isEmpty()) {
-                return ProbeResult.needed(String.join("; ", unsatisfied));
+                return ProbeResult.needed(Message.clauses(unsatisfied));
             }
         }
         return verifiedCommit
-                .map(commit -> ProbeResult.satisfied("commit " + commit + " arrived"))
-                .orElseGet(() -> new ProbeResult.Needed("0 pushes arrived", plannedChanges()));
+                .map(commit -> ProbeResult.satisfied(MessageKey.COMMIT_SYNCED.of(commit)))
+                .orElseGet(() -> new ProbeResult.Needed(MessageKey.SYNC_NOT_TESTED.of(), plannedChanges()));
     }
 
     @Override
@@ -90,7 +92,7 @@ final class VerifyGitSyncStep implements Step {
                     Map.of(path, testManifest.yaml()),
                     List.of(),
                     "Add a test ConfigMap to verify that Argo CD syncs");
-            context.log("commit " + pushed);
+            context.log(MessageKey.COMMITTED.of( pushed, repository.branch()));
             awaitSync(
                     context,
                     api,
@@ -100,7 +102,7 @@ final class VerifyGitSyncStep implements Step {
                             .isPresent(),
                     TEST_CONFIG_MAP);
             String removed = git.commit(repository.branch(), Map.of(), List.of(path), "Remove the test ConfigMap");
-            context.log("commit " + removed);
+            context.log(MessageKey.COMMITTED.of( removed, repository.branch()));
             // Self-healing would recreate the ConfigMap if it were deleted before Argo CD has seen the removal.
             awaitSync(
                     context,
@@ -128,7 +130,8 @@ final class VerifyGitSyncStep implements Step {
             if (condition.isMet(api.objects().get(target))) {
                 return;
             }
-            context.reportProgress((double) (completedPolls + poll) / (2 * MAX_POLLS), target.toString());
+            context.reportProgress(
+                    (double) (completedPolls + poll) / (2 * MAX_POLLS), Message.verbatim(target.toString()));
             context.sleep(POLL_INTERVAL);
         }
         String summary = CreateApplicationsStep.findApplication(api, APPLICATION)

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.platform.GitOwnershipMarker;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -60,8 +63,9 @@ final class WriteRepositoryStep implements Step {
             BranchState state = inspect(git, tree);
             if (!state.changes().isEmpty()) {
                 return new ProbeResult.Needed(
-                        state.changes().writes().size() + " files to write, "
-                                + state.changes().removals().size() + " to remove",
+                        MessageKey.REPOSITORY_CHANGES.of(
+                                state.changes().writes().size(),
+                                state.changes().removals().size()),
                         List.of(new PlannedChange(
                                 PlannedChange.Verb.WRITE, repository.url() + " " + state.branch(), "desktop")));
             }
@@ -70,15 +74,15 @@ final class WriteRepositoryStep implements Step {
             }
             String commit =
                     state.head().map(id -> id.substring(0, SHORT_COMMIT_LENGTH)).orElse("-");
-            return ProbeResult.satisfied(tree.files().size() + " files in " + state.branch() + " at " + commit
-                    + (state.changes().userModified().isEmpty()
-                            ? ""
-                            : ", kept as changed by others: "
-                                    + String.join(", ", state.changes().userModified()))
-                    + (state.changes().images().isEmpty()
-                            ? ""
-                            : ", " + GitOwnershipMarker.IMAGE_DRIFT_PREFIX
-                                    + String.join(", ", state.changes().images())));
+            List<String> customized = List.copyOf(state.changes().userModified());
+            List<String> images = List.copyOf(state.changes().images());
+            Message message = Message.list(
+                    MessageKey.REPOSITORY_UP_TO_DATE.of(tree.files().size(), state.branch(), commit),
+                    customized.isEmpty() ? Message.EMPTY : MessageKey.KEPT_CUSTOMIZED.of(customized),
+                    images.isEmpty() ? Message.EMPTY : MessageKey.IMAGE_DRIFT.of(images));
+            return images.isEmpty()
+                    ? ProbeResult.satisfied(message)
+                    : ProbeResult.satisfied(message, new StepFact.ImageDrift(String.join(", ", images)));
         } catch (ProblemException e) {
             throw withPublicKey(e);
         }
@@ -95,7 +99,7 @@ final class WriteRepositoryStep implements Step {
                         state.changes().writes(),
                         state.changes().removals(),
                         "Write the manifests of cluster " + cluster);
-                context.log("commit " + commit + " on " + state.branch());
+                context.log(MessageKey.COMMITTED.of(commit, state.branch()));
             }
             if (state.foreign()) {
                 throw notEmptyProblem(state).asException();

@@ -2,6 +2,7 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.manifest.AcmeIssuerManifests;
@@ -45,7 +46,7 @@ final class AbandonedChallenges {
         for (LiveObject challenge : listChallenges(desired, objects).stream()
                 .filter(each -> isAbandoned(each, desired))
                 .toList()) {
-            context.log("TXT record of another provider may remain: " + challenge.ref());
+            context.log(MessageKey.TXT_RECORD_MAY_REMAIN.of(challenge.ref()));
             objects.forceDelete(challenge.ref());
         }
     }

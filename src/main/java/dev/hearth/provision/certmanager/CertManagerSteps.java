@@ -5,6 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.AcmeRateLimits;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.CertificateSource.Acme;
@@ -79,7 +81,7 @@ final class CertManagerSteps {
                 PlatformStepIds.CERT_MANAGER_WEBHOOK,
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(5),
-                "dry run of " + CertManagerManifests.webhookTestObject().ref(),
+                MessageKey.DRY_RUN.of(CertManagerManifests.webhookTestObject().ref()),
                 Edge.hard(PlatformStepIds.CERT_MANAGER, "webhook"));
         // Fallback for an exported script, for which the DNS test has not run.
         boolean isPublicCa = platform.certificates() instanceof Acme acme
@@ -105,7 +107,7 @@ final class CertManagerSteps {
                 PlatformStepIds.UNUSED_ISSUERS,
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(2),
-                "objects of another way",
+                MessageKey.UNUSED_ISSUERS.of(),
                 Edge.hard(PlatformStepIds.CERTIFICATE, "replaced"));
         steps.add(new RemoveUnusedIssuersStep(
                 cleanup,
@@ -121,7 +123,7 @@ final class CertManagerSteps {
                 PlatformStepIds.DNS_CREDENTIAL,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                AcmeIssuerManifests.CREDENTIAL.toString(),
+                Message.verbatim(AcmeIssuerManifests.CREDENTIAL.toString()),
                 Edge.hard(PlatformStepIds.SEALED_SECRETS, "unseal"),
                 Edge.hard(PlatformStepIds.CERT_MANAGER, "namespace"));
         List<Step> steps = new ArrayList<>();
@@ -137,13 +139,13 @@ final class CertManagerSteps {
                 PlatformStepIds.STAGING_CERTIFICATE,
                 Duration.ofMinutes(15),
                 Duration.ofSeconds(100),
-                CertManagerManifests.STAGING.toString(),
+                Message.verbatim(CertManagerManifests.STAGING.toString()),
                 edges.toArray(Edge[]::new));
         StepInfo production = info(
                 PlatformStepIds.CERTIFICATE,
                 Duration.ofMinutes(15),
                 Duration.ofSeconds(100),
-                CertManagerManifests.WILDCARD.toString(),
+                Message.verbatim(CertManagerManifests.WILDCARD.toString()),
                 Edge.hard(PlatformStepIds.STAGING_CERTIFICATE, "staging"));
         DesiredCertificate stagingCertificate = new DesiredCertificate(
                 prepend(
@@ -184,7 +186,7 @@ final class CertManagerSteps {
                                 PlatformStepIds.ACME_ACCOUNTS,
                                 Duration.ofMinutes(2),
                                 Duration.ofSeconds(3),
-                                kit,
+                                Message.verbatim(kit),
                                 Edge.hard(PlatformStepIds.CERT_MANAGER, "namespace")),
                         issuer,
                         Path.of(kit),
@@ -202,13 +204,13 @@ final class CertManagerSteps {
                 PlatformStepIds.PRIVATE_CA,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                PrivateCaManifests.CERTIFICATE.toString(),
+                Message.verbatim(PrivateCaManifests.CERTIFICATE.toString()),
                 edges.toArray(Edge[]::new));
         StepInfo certificate = info(
                 PlatformStepIds.CERTIFICATE,
                 Duration.ofMinutes(2),
                 Duration.ofSeconds(3),
-                CertManagerManifests.WILDCARD.toString(),
+                Message.verbatim(CertManagerManifests.WILDCARD.toString()),
                 Edge.hard(PlatformStepIds.PRIVATE_CA, "authority"));
         DesiredCertificate caCertificate = new DesiredCertificate(
                 PrivateCaManifests.manifests(spec.name()),
@@ -249,7 +251,7 @@ final class CertManagerSteps {
     }
 
     private static StepInfo info(
-            StepId id, Duration timeout, Duration expectedDuration, String pollTarget, Edge... edges) {
+            StepId id, Duration timeout, Duration expectedDuration, Message pollTarget, Edge... edges) {
         return StepInfos.onCluster(
                 id,
                 COMPONENT,

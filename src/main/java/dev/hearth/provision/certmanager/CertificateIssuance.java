@@ -2,12 +2,15 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.port.KubernetesObjects;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,28 +65,27 @@ record CertificateIssuance(
     }
 
     /** Describes the most recent status. */
-    String summary() {
+    Message summary() {
         if (!challenges.isEmpty()) {
-            return Stream.concat(challenges.stream(), terminating.stream())
+            return Message.clauses(Stream.concat(challenges.stream(), terminating.stream())
                     .map(CertificateIssuance::describeChallenge)
-                    .sorted()
-                    .collect(Collectors.joining("; "));
+                    .sorted(Comparator.comparing(Message::english))
+                    .toList());
         }
         if (!orders.isEmpty()) {
-            return orders.stream()
-                    .map(order ->
-                            order.ref() + " " + order.text("status", "state").orElse("new") + withColon(reason(order)))
-                    .collect(Collectors.joining("; "));
+            return Message.clauses(orders.stream()
+                    .map(order -> Message.join(": ", Message.words(order.ref(), state(order)), reason(order)))
+                    .toList());
         }
         return Stream.concat(
                         requests.stream()
-                                .flatMap(request ->
-                                        request.condition("Ready").stream().map(ready -> request.ref() + " " + ready)),
+                                .flatMap(request -> request.condition("Ready").stream()
+                                        .map(ready -> Message.words(request.ref(), ready))),
                         Stream.of("Issuing", "Ready")
                                 .flatMap(type -> certificate.condition(type).stream())
-                                .map(found -> certificate.ref() + " " + found))
+                                .map(found -> Message.words(certificate.ref(), found)))
                 .findFirst()
-                .orElse(certificate.ref() + " new");
+                .orElse(Message.words(certificate.ref(), MessageKey.NO_STATUS.of()));
     }
 
     /** Returns the error messages of cert-manager and the servers, or empty if nothing has failed. */
@@ -136,12 +138,16 @@ record CertificateIssuance(
                         .anyMatch(createdAt -> createdAt.plus(MAX_DURATION).isAfter(now));
     }
 
-    private static String describeChallenge(LiveObject challenge) {
+    private static Message describeChallenge(LiveObject challenge) {
         String wildcard =
                 challenge.text("spec", "wildcard").filter("true"::equals).isPresent() ? "*." : "";
-        return "Challenge " + wildcard + dnsName(challenge) + " "
-                + challenge.text("status", "state").orElse("new") + " presented=" + isPresented(challenge)
-                + withColon(reason(challenge));
+        return Message.join(
+                ": ",
+                Message.words(
+                        "Challenge " + wildcard + dnsName(challenge),
+                        state(challenge),
+                        "presented=" + isPresented(challenge)),
+                reason(challenge));
     }
 
     private static String dnsName(LiveObject challenge) {
@@ -165,8 +171,8 @@ record CertificateIssuance(
         return object.text("status", "reason").orElse("");
     }
 
-    private static String withColon(String message) {
-        return message.isEmpty() ? "" : ": " + message;
+    private static Message state(LiveObject object) {
+        return object.text("status", "state").map(Message::verbatim).orElse(MessageKey.NO_STATUS.of());
     }
 
     private static List<LiveObject> ownedBy(List<LiveObject> owners, List<LiveObject> all) {

@@ -3,6 +3,7 @@ package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.StepContext;
@@ -35,7 +36,7 @@ record ClusterDnsEvidence(ClusterSpec spec, StepPorts ports) {
                     .isPresent();
             return sameCredential && certificate.isPresent()
                     ? controller.map(found -> new TestResult(
-                            CertManagerManifests.STAGING + " Ready=True",
+                            Message.words(CertManagerManifests.STAGING, "Ready=True"),
                             CertManagerManifests.usesPublicResolvers(found)))
                     : Optional.empty();
         });

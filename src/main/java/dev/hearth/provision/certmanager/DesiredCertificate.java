@@ -4,6 +4,8 @@ package dev.hearth.provision.certmanager;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.YamlDocuments;
 import java.util.List;
@@ -59,18 +61,17 @@ record DesiredCertificate(
     }
 
     /** Describes the certificate's name, issuer, expiry, renewal date and use of the rate limit. */
-    String evidence(LiveObject object) {
-        String validity = object.text("status", "notAfter")
-                        .map(time -> " until " + time.substring(0, DATE_LENGTH))
-                        .orElse("")
-                + object.text("status", "renewalTime")
-                        .map(time -> ", renews " + time.substring(0, DATE_LENGTH))
-                        .orElse("");
-        String usage = weeklyLimit == 0
-                ? ""
-                : ", revision " + Math.max(1, object.number("status", "revision")) + ", at most " + weeklyLimit
-                        + " in 7 days";
-        return object.ref() + " by " + issuer.name() + validity + usage;
+    Message evidence(LiveObject object) {
+        return Message.list(
+                MessageKey.ISSUED_BY.of(object.ref(), issuer.name()),
+                object.text("status", "notAfter")
+                        .map(time -> MessageKey.VALID_UNTIL.of(time.substring(0, DATE_LENGTH))),
+                object.text("status", "renewalTime")
+                        .map(time -> MessageKey.RENEWS_ON.of(time.substring(0, DATE_LENGTH))),
+                weeklyLimit == 0
+                        ? Message.EMPTY
+                        : MessageKey.REVISION_AND_LIMIT.of(
+                                Math.max(1, object.number("status", "revision")), weeklyLimit));
     }
 
     private static String solverId(LiveObject certificate) {

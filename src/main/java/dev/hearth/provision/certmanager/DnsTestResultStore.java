@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.certmanager;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.port.DnsCredentialTester;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringWriter;
@@ -38,7 +41,7 @@ final class DnsTestResultStore {
         this.account = account;
     }
 
-    record TestResult(String evidence, boolean usePublicResolvers) {}
+    record TestResult(Message evidence, boolean usePublicResolvers) {}
 
     /**
      * Returns the stored result if it matches.
@@ -61,11 +64,14 @@ final class DnsTestResultStore {
                         .orElse(true);
         return matches
                 ? Optional.of(new TestResult(
-                        stored.getProperty("evidence", ""), Boolean.parseBoolean(stored.getProperty("asks-world"))))
+                        stored.containsKey("servers")
+                                ? MessageKey.DNS_RECORD_VISIBLE.of(stored.getProperty("servers"))
+                                : Message.verbatim(stored.getProperty("evidence", "")),
+                        Boolean.parseBoolean(stored.getProperty("asks-world"))))
                 : Optional.empty();
     }
 
-    void write(Secret credential, TestResult result) throws ProblemException {
+    void write(Secret credential, DnsCredentialTester.Result result) throws ProblemException {
         byte[] random = new byte[16];
         RANDOM.nextBytes(random);
         String salt = HexFormat.of().formatHex(random);
@@ -77,10 +83,10 @@ final class DnsTestResultStore {
                 salt,
                 "credential",
                 fingerprint(salt, credential),
-                "evidence",
-                result.evidence(),
+                "servers",
+                result.propagationTimes(),
                 "asks-world",
-                Boolean.toString(result.usePublicResolvers())));
+                Boolean.toString(result.needsPublicResolvers())));
         StringWriter text = new StringWriter();
         try {
             properties.store(text, null);

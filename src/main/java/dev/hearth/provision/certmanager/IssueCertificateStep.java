@@ -5,6 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -80,7 +82,7 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
         if (certificate.isEmpty()) {
             return found;
         }
-        String evidence = desired.evidence(certificate.get());
+        Message evidence = desired.evidence(certificate.get());
         // If the user removed the certificate from Git only, this step cannot restart its issuance.
         if (CertificateRenewal.findExpiryIfOverdue(certificate.get(), context.now())
                         .isEmpty()
@@ -91,9 +93,11 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
         Optional<Problem> cause = issuance.findFailure()
                 .flatMap(message -> desired.errorClassifier().flatMap(classifier -> classifier.classify(message)));
         return new ProbeResult.Drifted(
-                evidence + ", not renewed: "
-                        + cause.map(problem -> problem.code().id() + ", ").orElse("")
-                        + issuance.findFailure().orElseGet(issuance::summary),
+                Message.list(
+                        evidence,
+                        MessageKey.RENEWAL_OVERDUE.of(Message.list(
+                                cause.map(problem -> problem.code().id()),
+                                issuance.findFailure().map(Message::verbatim).orElseGet(issuance::summary)))),
                 List.of(new PlannedChange(
                         PlannedChange.Verb.CREATE, desired.certificate().toString(), "cluster")));
     }
@@ -140,18 +144,18 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
                         : Optional.empty())
                 .filter(this::isAccountError);
         if ((issuerError.isPresent() || accountError.isPresent()) && !removedByUser.contains(desired.issuer())) {
-            context.log("begin anew with " + desired.issuer());
+            context.log(MessageKey.RECREATING.of(desired.issuer()));
             live.delete(desired.issuer());
             if (accountError.filter(AcmeErrorClassifier::isDeadAccount).isPresent()) {
                 // cert-manager registers with any key that it finds.
-                context.log("delete " + AcmeIssuerManifests.accountKeySecret(desired.issuer()));
+                context.log(MessageKey.DELETING.of(AcmeIssuerManifests.accountKeySecret(desired.issuer())));
                 live.delete(AcmeIssuerManifests.accountKeySecret(desired.issuer()));
             }
         }
         // Deleting only the request is not enough: cert-manager computes its backoff from the failure time in the
         // certificate's status.
         if (solverChanged || failed || renewalOverdue) {
-            context.log("begin anew with " + desired.certificate());
+            context.log(MessageKey.RECREATING.of(desired.certificate()));
             live.delete(desired.certificate());
         }
         TerminatingChallenges.retryCleanup(desired, live, context);
@@ -175,7 +179,7 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
      *
      * @param strict whether a failure happened in this run and is therefore a problem; applying clears an earlier one
      */
-    private static Optional<String> findUnmetCondition(
+    private static Optional<Message> findUnmetCondition(
             DesiredCertificate desired, KubernetesObjects objects, boolean strict, Instant now)
             throws ProblemException, InterruptedException {
         Optional<LiveObject> issuer = objects.get(desired.issuer());
@@ -188,12 +192,13 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
                         .flatMap(classifier ->
                                 classifier.classify(registered.get().message())));
             }
-            return Optional.of(desired.issuer() + " "
-                    + registered.map(LiveObject.Condition::toString).orElse("Ready=Unknown"));
+            return Optional.of(Message.words(
+                    desired.issuer(),
+                    registered.map(LiveObject.Condition::toString).orElse("Ready=Unknown")));
         }
         Optional<LiveObject> certificate = objects.get(desired.certificate());
         if (certificate.isEmpty()) {
-            return Optional.of(desired.certificate() + " absent");
+            return Optional.of(MessageKey.NOT_FOUND.of(desired.certificate()));
         }
         if (isCurrent(certificate.get(), certificate.get().condition("Ready"))
                 && (!strict
@@ -202,7 +207,7 @@ final class IssueCertificateStep implements Step, GitManaged, ScriptExportable {
             boolean issued = objects.get(desired.secret())
                     .filter(desired::isIssuedByThisIssuer)
                     .isPresent();
-            return issued ? Optional.empty() : Optional.of(desired.secret() + " of another issuer");
+            return issued ? Optional.empty() : Optional.of(MessageKey.OTHER_ISSUER.of(desired.secret()));
         }
         CertificateIssuance issuance = CertificateIssuance.of(certificate.get(), objects);
         Optional<String> failure = issuance.findFailure();

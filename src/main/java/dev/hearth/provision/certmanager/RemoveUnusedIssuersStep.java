@@ -4,6 +4,8 @@ package dev.hearth.provision.certmanager;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.Step;
@@ -16,7 +18,6 @@ import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.PrunePlan;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Removes what the previous certificate source needed after the plan has switched to another: issuers, their supporting
@@ -52,13 +53,15 @@ final class RemoveUnusedIssuersStep implements Step {
         List<ObjectRef> inUse = findInUse(objects);
         PrunePlan prunePlan = prunePlan(objects, inUse);
         if (!prunePlan.changes().isEmpty()) {
-            return new ProbeResult.Needed(prunePlan.rows().size() + " left behind", prunePlan.changes());
+            return new ProbeResult.Needed(
+                    MessageKey.UNUSED_OBJECTS.of(prunePlan.rows().size()), prunePlan.changes());
         }
-        return ProbeResult.satisfied("0 left behind"
-                + describe(
-                        ", still asked for: ",
-                        inUse.stream().map(ObjectRef::toString).toList())
-                + describe(", as in Git: ", prunePlan.userModified()));
+        return ProbeResult.satisfied(Message.list(
+                MessageKey.NOTHING_TO_REMOVE.of(),
+                inUse.isEmpty() ? Message.EMPTY : MessageKey.STILL_IN_USE.of(inUse),
+                prunePlan.userModified().isEmpty()
+                        ? Message.EMPTY
+                        : MessageKey.KEPT_CUSTOMIZED.of(prunePlan.userModified())));
     }
 
     @Override
@@ -114,9 +117,5 @@ final class RemoveUnusedIssuersStep implements Step {
                         .text("spec", "issuerRef", "kind")
                         .filter(issuer.kind()::equals)
                         .isPresent();
-    }
-
-    private static String describe(String prefix, List<String> names) {
-        return names.isEmpty() ? "" : prefix + names.stream().collect(Collectors.joining(", "));
     }
 }

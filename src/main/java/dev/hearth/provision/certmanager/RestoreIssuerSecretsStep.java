@@ -4,6 +4,7 @@ package dev.hearth.provision.certmanager;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.engine.plan.PlannedChange;
@@ -68,9 +69,9 @@ final class RestoreIssuerSecretsStep implements Step {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         List<KubernetesManifest> missing = findMissing(ports.openApiAtVip(spec, context));
         return missing.isEmpty()
-                ? ProbeResult.satisfied("0 objects of the kit absent")
+                ? ProbeResult.satisfied(MessageKey.KIT_NOTHING_TO_RESTORE.of())
                 : new ProbeResult.Needed(
-                        missing.size() + " objects of the kit absent",
+                        MessageKey.KIT_OBJECTS_TO_RESTORE.of(missing.size()),
                         missing.stream()
                                 .map(each -> new PlannedChange(
                                         PlannedChange.Verb.CREATE, each.ref().toString(), "cluster"))
@@ -81,7 +82,7 @@ final class RestoreIssuerSecretsStep implements Step {
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         KubernetesApi api = ports.openApiAtVip(spec, context);
         for (KubernetesManifest each : findMissing(api)) {
-            context.log("apply " + each.ref());
+            context.log(MessageKey.APPLYING.of(each.ref()));
             api.apply(each);
         }
     }

@@ -3,6 +3,7 @@ package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -82,7 +83,7 @@ final class SealDnsCredentialStep implements Step, ScriptExportable {
                 .isPresent();
         if (synced && matches) {
             return ProbeResult.satisfied(
-                    desired.secretRef() + " unsealed, key " + AcmeIssuerManifests.credentialKey(provider));
+                    MessageKey.UNSEALED.of(desired.secretRef(), AcmeIssuerManifests.credentialKey(provider)));
         }
         return credential.isEmpty() ? new ProbeResult.Impossible(missingCredential(provider)) : delegate.probe(context);
     }

@@ -2,6 +2,7 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.manifest.CertManagerManifests;
@@ -42,7 +43,7 @@ final class TerminatingChallenges {
                 .filter(challenge -> !AbandonedChallenges.isAbandoned(challenge, desired))
                 .toList();
         for (LiveObject challenge : terminating) {
-            context.log("try again to clean up " + challenge.ref());
+            context.log(MessageKey.RETRYING_CLEANUP.of(challenge.ref()));
             try {
                 objects.annotate(
                         challenge.ref(), Map.of(RETRY_ANNOTATION, context.now().toString()));

@@ -2,6 +2,8 @@
 package dev.hearth.provision.certmanager;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -63,7 +65,11 @@ final class TestDnsCredentialStep implements Step {
     @Override
     public StepInfo info() {
         RetryPolicy retryPolicy = new RetryPolicy(
-                "TXT " + recordName(), POLL_INTERVAL, Duration.ofSeconds(10), Duration.ofSeconds(10), 3);
+                Message.verbatim("TXT " + recordName()),
+                POLL_INTERVAL,
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(10),
+                3);
         return StepInfos.onCluster(
                 PlatformStepIds.DNS_TEST,
                 "cert-manager",
@@ -100,7 +106,7 @@ final class TestDnsCredentialStep implements Step {
         }
         return credential.isEmpty()
                 ? new ProbeResult.Impossible(missingCredential())
-                : ProbeResult.needed("TXT " + recordName(), change());
+                : ProbeResult.needed(Message.verbatim("TXT " + recordName()), change());
     }
 
     @Override
@@ -120,14 +126,17 @@ final class TestDnsCredentialStep implements Step {
                                         .filter(ServerPropagation::isVisible)
                                         .count()
                                 / observations.size(),
-                        observations.toString()));
+                        MessageKey.DNS_PROPAGATION.of(
+                                observations.stream()
+                                        .filter(ServerPropagation::isVisible)
+                                        .count(),
+                                observations.size())));
         context.log(outcome.evidence());
         Problem splitHorizon = outcome.splitHorizon();
         if (splitHorizon != null) {
-            context.log(splitHorizon.code().id() + " " + splitHorizon.args());
+            context.log(Message.verbatim(splitHorizon.code().id() + " " + splitHorizon.args()));
         }
-        results.write(
-                credential, new DnsTestResultStore.TestResult(outcome.evidence(), outcome.needsPublicResolvers()));
+        results.write(credential, outcome);
     }
 
     private PlannedChange change() {

@@ -3,6 +3,7 @@ package dev.hearth.provision.cluster;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -134,6 +135,6 @@ public final class AccessClusterStep implements Step {
         StepOutputs outputs = tokens.get()
                 .with(OutputKeys.KUBECONFIG, kubeconfig.get())
                 .with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(server, true));
-        return Optional.of(new ProbeResult.Satisfied(outputs, server.name() + ", readyz " + version));
+        return Optional.of(new ProbeResult.Satisfied(outputs, MessageKey.API_READY.of(server.name(), version)));
     }
 }

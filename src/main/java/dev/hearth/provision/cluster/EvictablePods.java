@@ -3,11 +3,12 @@ package dev.hearth.provision.cluster;
 
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.KubernetesObjects;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The pods that a drain must evict from a node. As with kubectl drain, DaemonSet pods, finished pods and static pods
@@ -42,12 +43,13 @@ public record EvictablePods(List<LiveObject> pods) {
     }
 
     /** Describes what an eviction loses: files in emptyDir volumes, and pods that no controller recreates. */
-    public List<String> permanentLosses() {
+    public List<Message> permanentLosses() {
         return pods.stream()
                 .filter(pod -> hasNoController(pod) || usesEmptyDir(pod))
-                .map(pod -> pod.ref()
-                        + (hasNoController(pod) ? ", no controller" : "")
-                        + (usesEmptyDir(pod) ? ", emptyDir" : ""))
+                .map(pod -> Message.list(
+                        pod.ref(),
+                        hasNoController(pod) ? MessageKey.NO_CONTROLLER.of() : Message.EMPTY,
+                        usesEmptyDir(pod) ? "emptyDir" : ""))
                 .toList();
     }
 
@@ -60,12 +62,9 @@ public record EvictablePods(List<LiveObject> pods) {
                 .anyMatch(volume -> volume.content().containsKey("emptyDir"));
     }
 
-    @Override
-    public String toString() {
-        return pods.stream()
-                        .limit(5)
-                        .map(pod -> pod.ref().namespace() + "/" + pod.ref().name())
-                        .collect(Collectors.joining(", "))
-                + (pods.size() > 5 ? " and " + (pods.size() - 5) + " more" : "");
+    public Message summary() {
+        return Message.abbreviate(pods.stream()
+                .map(pod -> pod.ref().namespace() + "/" + pod.ref().name())
+                .toList());
     }
 }

@@ -3,6 +3,7 @@ package dev.hearth.provision.cluster;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
@@ -13,7 +14,6 @@ import dev.hearth.node.NodeFacts;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Handles a restore that was interrupted while removing its markers. The source server's marker is removed first. If
@@ -49,8 +49,8 @@ public final class FinishedRestore {
 
     public static ProbeResult staleMarkerDrift(List<NodeSpec> marked) {
         return new ProbeResult.Drifted(
-                "a restore has ended, its marks are left on "
-                        + marked.stream().map(NodeSpec::name).collect(Collectors.joining(", ")),
+                MessageKey.STALE_RESTORE_MARKERS.of(
+                        marked.stream().map(NodeSpec::name).toList()),
                 marked.stream()
                         .map(server ->
                                 new PlannedChange(PlannedChange.Verb.REMOVE, K3sPaths.RESTORE_MARKER, server.name()))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.context;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.release.Arch;
 import dev.hearth.domain.secret.Secret;
@@ -42,8 +43,8 @@ public final class OutputKeys {
     }
 
     /** Returns the key of the evidence that a remediation step succeeded. */
-    public static OutputKey<String> remediated(StepId step) {
-        return new OutputKey<>(step.value(), String.class);
+    public static OutputKey<Message> remediated(StepId step) {
+        return new OutputKey<>(step.value(), Message.class);
     }
 
     public static OutputKey<ArtifactRepository.CachedFile> binary(Arch arch) {

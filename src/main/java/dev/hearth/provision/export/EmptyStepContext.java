@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.export;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.OutputKey;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
@@ -23,11 +24,11 @@ final class EmptyStepContext implements StepContext {
     }
 
     @Override
-    public void reportProgress(double fraction, String note) {}
+    public void reportProgress(double fraction, Message note) {}
 
     @Override
     public void sleep(Duration time) {}
 
     @Override
-    public void log(String line) {}
+    public void log(Message line) {}
 }

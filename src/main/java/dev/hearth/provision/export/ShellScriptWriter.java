@@ -104,7 +104,7 @@ public final class ShellScriptWriter {
         changes.forEach(change -> lines.append("\n#     ")
                 .append(change.verb().name().toLowerCase(Locale.ROOT))
                 .append(' ')
-                .append(singleLine(change.subject()))
+                .append(singleLine(change.subject().english()))
                 .append(" (")
                 .append(singleLine(change.target()))
                 .append(')'));

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.failover;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepFact;
+import dev.hearth.engine.plan.ProbeResult;
 import java.util.Map;
 import java.util.Optional;
 
@@ -15,16 +19,25 @@ import java.util.Optional;
 record FailoverResult(String from, String to, String seconds) {
     private static final String ANNOTATION = "hearth.dev/drill";
 
+    private static final String FROM = ANNOTATION + "-from";
+    private static final String TO = ANNOTATION + "-to";
+    private static final String SECONDS = ANNOTATION + "-seconds";
+
     Map<String, String> toAnnotations() {
-        return Map.of(ANNOTATION, toString());
+        return Map.of(ANNOTATION, message().english(), FROM, from, TO, to, SECONDS, seconds);
     }
 
-    static Optional<String> fromAnnotations(Map<String, String> annotations) {
-        return Optional.ofNullable(annotations.get(ANNOTATION));
+    static Optional<FailoverResult> fromAnnotations(Map<String, String> annotations) {
+        return Optional.ofNullable(annotations.get(SECONDS))
+                .map(seconds -> new FailoverResult(
+                        annotations.getOrDefault(FROM, "?"), annotations.getOrDefault(TO, "?"), seconds));
     }
 
-    @Override
-    public String toString() {
-        return from + " -> " + to + ", API silent " + seconds + " s";
+    ProbeResult toProbeResult() {
+        return ProbeResult.satisfied(message(), new StepFact.Failover(from, to, seconds));
+    }
+
+    Message message() {
+        return MessageKey.FAILOVER_MEASURED.of(from, to, seconds);
     }
 }

@@ -4,6 +4,8 @@ package dev.hearth.provision.failover;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.RolloutStatus;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -56,7 +58,7 @@ final class TestFailoverStep implements Step {
                 FailoverPlanFactory.FAILOVER,
                 "kube-vip",
                 new RetryPolicy(
-                        "https://" + spec.addresses().vip() + ":6443/ping",
+                        Message.verbatim("https://" + spec.addresses().vip() + ":6443/ping"),
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(20),
                         Duration.ofMinutes(3),
@@ -85,15 +87,18 @@ final class TestFailoverStep implements Step {
         if (context.wasApplied() && pods.isComplete()) {
             return daemonSet
                     .flatMap(found -> FailoverResult.fromAnnotations(found.stringMap("metadata", "annotations")))
-                    .map(ProbeResult::satisfied)
-                    .orElseGet(() -> ProbeResult.needed("not measured"));
+                    .map(FailoverResult::toProbeResult)
+                    .orElseGet(() -> ProbeResult.needed(MessageKey.FAILOVER_NOT_MEASURED.of()));
         }
         if (pods.desired() < 2) {
             return new ProbeResult.Impossible(
                     Problem.blocking(ProblemCode.DRILL_ONE_SERVER, Map.of("servers", String.valueOf(pods.desired()))));
         }
         return new ProbeResult.Needed(
-                "VIP on " + leaseHolder(context).orElse("?") + ", kube-vip " + pods,
+                Message.list(
+                        MessageKey.VIP_HOLDER.of(
+                                spec.addresses().vip(), leaseHolder(context).orElse("?")),
+                        Message.words("kube-vip", pods.summary())),
                 context.wasApplied() ? List.of() : plannedChanges());
     }
 
@@ -111,14 +116,14 @@ final class TestFailoverStep implements Step {
                         from,
                         to.get(),
                         String.format(Locale.ROOT, "%.1f", outage.downtime().toMillis() / 1e3));
-                context.log(measured.toString());
+                context.log(measured.message());
                 ApiFailover.call(spec, ports, context, api -> {
                     api.objects().annotate(LiveKubeVip.DAEMON_SET, measured.toAnnotations());
                     return measured;
                 });
                 return;
             }
-            context.log(from + " took the address back");
+            context.log(MessageKey.VIP_RECLAIMED.of(from));
         }
         throw Problem.blocking(
                         ProblemCode.DRILL_NOT_MOVED,
@@ -130,12 +135,13 @@ final class TestFailoverStep implements Step {
      * Waits until the cluster is healthy. With a pod or a server already missing, the test would cause a real outage.
      */
     private void awaitHealthy(StepContext context) throws ProblemException, InterruptedException {
-        String degradation = describeDegradation(context);
+        Message degradation = describeDegradation(context);
         for (Duration deadline = context.elapsed().plus(TIMEOUT);
                 !degradation.isEmpty();
                 degradation = describeDegradation(context)) {
             if (context.elapsed().compareTo(deadline) > 0) {
-                throw Problem.blocking(ProblemCode.DRILL_NOT_WHOLE, Map.of("found", degradation))
+                throw Problem.blocking(ProblemCode.DRILL_NOT_WHOLE, Map.of())
+                        .withArg("found", degradation)
                         .asException();
             }
             context.sleep(Duration.ofSeconds(1));
@@ -146,7 +152,7 @@ final class TestFailoverStep implements Step {
      * Describes what is unhealthy. Each server is contacted directly, because Kubernetes reports a node and its pods as
      * Ready for almost a minute after a power loss.
      */
-    private String describeDegradation(StepContext context) throws ProblemException, InterruptedException {
+    private Message describeDegradation(StepContext context) throws ProblemException, InterruptedException {
         ClusterMembers members = ClusterMembers.of(spec, spec.firstServer(), ports, context);
         Optional<RolloutStatus> pods = ApiFailover.call(
                 spec,
@@ -157,10 +163,12 @@ final class TestFailoverStep implements Step {
                 && pods.filter(RolloutStatus::isComplete).isPresent()
                 && leaseHolder(context).isPresent();
         return healthy
-                ? ""
-                : members.healthyVoters() + "/" + members.currentQuorum().servers() + " voters, "
-                        + KubeVipManifests.DAEMON_SET + " "
-                        + pods.map(RolloutStatus::toString).orElse("absent");
+                ? Message.EMPTY
+                : Message.list(
+                        MessageKey.ETCD_MEMBERS_HEALTHY.of(
+                                members.healthyVoters(), members.currentQuorum().servers()),
+                        pods.map(found -> Message.words(KubeVipManifests.DAEMON_SET, found.summary()))
+                                .orElse(MessageKey.NOT_FOUND.of(KubeVipManifests.DAEMON_SET)));
     }
 
     private void deleteKubeVipPod(String node, StepContext context) throws ProblemException, InterruptedException {
@@ -176,7 +184,7 @@ final class TestFailoverStep implements Step {
                                 "app.kubernetes.io/name=" + KubeVipManifests.DAEMON_SET));
         for (LiveObject pod : pods) {
             if (pod.text("spec", "nodeName").filter(node::equals).isPresent()) {
-                context.log("delete " + pod.ref());
+                context.log(MessageKey.DELETING.of(pod.ref()));
                 ApiFailover.call(spec, ports, context, api -> {
                     api.objects().delete(pod.ref());
                     return pod;
@@ -196,7 +204,10 @@ final class TestFailoverStep implements Step {
             successes = outage.poll() ? successes + 1 : 0;
             Duration elapsed = context.elapsed().minus(start);
             context.reportProgress(
-                    (double) elapsed.toMillis() / TIMEOUT.toMillis(), successes == 0 ? "silent" : "answers");
+                    (double) elapsed.toMillis() / TIMEOUT.toMillis(),
+                    successes == 0
+                            ? MessageKey.UNREACHABLE.of(spec.addresses().vip())
+                            : MessageKey.VIP_REACHABLE.of(spec.addresses().vip()));
             if (elapsed.compareTo(TIMEOUT) > 0) {
                 throw Problem.blocking(
                                 ProblemCode.DRILL_VIP_SILENT,

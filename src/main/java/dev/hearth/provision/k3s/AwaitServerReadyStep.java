@@ -2,6 +2,7 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
@@ -41,8 +42,8 @@ final class AwaitServerReadyStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         NodeMembership membership = NodeMembership.of(
                 spec, context.require(OutputKeys.EXISTING_CLUSTER).leadServer(), ports, context);
-        String evidence = membership.node().name() + " " + membership;
-        return membership.isComplete() ? ProbeResult.satisfied(evidence) : ProbeResult.needed(evidence);
+        Message evidence = Message.words(membership.node().name(), membership.summary());
+        return membership.isComplete() ? membership.toSatisfied(evidence) : ProbeResult.needed(evidence);
     }
 
     @Override

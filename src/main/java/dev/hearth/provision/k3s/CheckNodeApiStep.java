@@ -3,6 +3,7 @@ package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -64,7 +65,7 @@ final class CheckNodeApiStep implements Step {
                     .filter(LocalNetwork.ApiPingResult::pong)
                     .isPresent()) {
                 return new ProbeResult.Satisfied(
-                        StepOutputs.of(OutputKeys.VIP, address), address + " pong, " + node.name());
+                        StepOutputs.of(OutputKeys.VIP, address), MessageKey.API_REACHABLE.of(address, node.name()));
             }
         }
         return new ProbeResult.Impossible(Problem.blocking(

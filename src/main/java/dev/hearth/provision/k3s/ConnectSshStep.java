@@ -2,6 +2,8 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
@@ -40,7 +42,9 @@ final class ConnectSshStep implements Step, ScriptExportable {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         ports.hosts().connect(node.access());
-        return ProbeResult.satisfied("ssh " + node.access().destination());
+        return ProbeResult.satisfied(
+                Message.verbatim("ssh " + node.access().destination()),
+                new StepFact.SshConnection(node.access().destination()));
     }
 
     @Override

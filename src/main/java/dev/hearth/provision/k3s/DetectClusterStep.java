@@ -3,6 +3,8 @@ package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -34,7 +36,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Detects which servers already have the cluster.
@@ -118,12 +119,12 @@ final class DetectClusterStep implements Step, ScriptExportable {
         if (!members.contains(spec.firstServer())) {
             Optional<StepOutputs> tokens = K3sTokens.readAll(ports.shell(leadServer));
             if (tokens.isEmpty()) {
-                return ProbeResult.needed(leadServer.name() + " " + K3sPaths.TOKEN + " absent");
+                return ProbeResult.needed(MessageKey.NOT_FOUND_ON.of(K3sPaths.TOKEN, leadServer.name()));
             }
             outputs = outputs.merge(tokens.get());
         }
         return new ProbeResult.Satisfied(
-                outputs, members.stream().map(NodeSpec::name).collect(Collectors.joining(", ")));
+                outputs, Message.list(members.stream().map(NodeSpec::name).toList()));
     }
 
     private List<NodeSpec> serversWithCluster(StepContext context) {
@@ -182,7 +183,7 @@ final class DetectClusterStep implements Step, ScriptExportable {
                 : new ProbeResult.Satisfied(
                         StepOutputs.of(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(first, false))
                                 .with(OutputKeys.AGENT_TOKEN, K3sTokens.generateAgentPassword()),
-                        "none, " + vip + " free");
+                        MessageKey.NO_EXISTING_CLUSTER.of(vip));
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.engine.plan.PlannedChange;
@@ -55,7 +56,8 @@ final class DownloadInstallerStep implements Step, ScriptExportable {
         return cached.<ProbeResult>map(file -> new ProbeResult.Satisfied(
                         StepOutputs.of(OutputKeys.INSTALLER, file), TransferReports.evidence(file)))
                 .orElseGet(() -> ProbeResult.needed(
-                        installer.url(), new PlannedChange(PlannedChange.Verb.DOWNLOAD, installer.name(), "desktop")));
+                        Message.verbatim(installer.url()),
+                        new PlannedChange(PlannedChange.Verb.DOWNLOAD, installer.name(), "desktop")));
     }
 
     @Override

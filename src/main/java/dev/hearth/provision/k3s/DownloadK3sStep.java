@@ -3,6 +3,9 @@ package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -76,7 +79,8 @@ final class DownloadK3sStep implements Step, ScriptExportable {
         Releases.K3s release = selectRelease(context);
         StepOutputs outputs = StepOutputs.none();
         List<PlannedChange> changes = new ArrayList<>();
-        List<String> evidence = new ArrayList<>();
+        List<Message> evidence = new ArrayList<>();
+        List<String> cachedArchitectures = new ArrayList<>();
         for (Arch arch : architectures(context)) {
             ReleaseFile download = release.binary().get(arch);
             if (download == null) {
@@ -87,14 +91,17 @@ final class DownloadK3sStep implements Step, ScriptExportable {
             Optional<ArtifactRepository.CachedFile> cached = ports.artifacts().findCached(download);
             if (cached.isPresent()) {
                 outputs = outputs.with(OutputKeys.binary(arch), cached.get());
-                evidence.add(arch.id() + " " + TransferReports.evidence(cached.get()));
+                evidence.add(Message.words(arch.id(), TransferReports.evidence(cached.get())));
+                cachedArchitectures.add(arch.id());
             } else {
                 changes.add(new PlannedChange(PlannedChange.Verb.DOWNLOAD, download.name(), "desktop"));
             }
         }
         return changes.isEmpty()
-                ? new ProbeResult.Satisfied(outputs, String.join("; ", evidence))
-                : new ProbeResult.Needed("k3s " + release.version(), changes);
+                ? new ProbeResult.Satisfied(
+                        outputs,
+                        Evidence.of(Message.clauses(evidence), new StepFact.CachedBinaries(cachedArchitectures)))
+                : new ProbeResult.Needed(Message.verbatim("k3s " + release.version()), changes);
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -62,7 +64,7 @@ final class GatherFactsStep implements Step, ScriptExportable {
                 StepIds.facts(node),
                 "nodes",
                 node,
-                RetryPolicy.pollUntil(Duration.ofSeconds(60), Duration.ofSeconds(1), "survey"),
+                RetryPolicy.pollUntil(Duration.ofSeconds(60), Duration.ofSeconds(1), MessageKey.NODE_FACTS.of()),
                 Edge.hard(StepIds.connect(node), "ssh"));
     }
 
@@ -83,7 +85,8 @@ final class GatherFactsStep implements Step, ScriptExportable {
                         .map(kib -> Math.round(kib / 1_048_576))
                         .orElse(0L)
                 + " GiB";
-        return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.facts(node.name()), facts), evidence);
+        return new ProbeResult.Satisfied(
+                StepOutputs.of(OutputKeys.facts(node.name()), facts), Message.verbatim(evidence));
     }
 
     /** Returns the commands that the next steps will run on the node. Cluster-wide steps use the first server. */

@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -74,10 +76,11 @@ final class InstallK3sStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         SystemdUnitState state = ports.shell(node).unitState(NodeConfigs.unitName(node));
         if (state.loaded() && state.enabled()) {
-            return ProbeResult.satisfied(NodeConfigs.unitName(node) + ".service enabled");
+            return ProbeResult.satisfied(MessageKey.UNIT_ENABLED.of(NodeConfigs.unitName(node) + ".service"));
         }
         return new ProbeResult.Needed(
-                NodeConfigs.unitName(node) + ".service " + (state.loaded() ? "disabled" : "absent"),
+                (state.loaded() ? MessageKey.UNIT_DISABLED : MessageKey.NOT_FOUND)
+                        .of(NodeConfigs.unitName(node) + ".service"),
                 List.of(new PlannedChange(
                         PlannedChange.Verb.INSTALL, NodeConfigs.unitName(node) + ".service", node.name())));
     }
@@ -97,7 +100,7 @@ final class InstallK3sStep implements Step, ScriptExportable {
         String output = ports.shell(node)
                 .runChecked(NodeCommands.installK3s(installRole(), readInstaller(context)))
                 .stdout();
-        output.lines().forEach(context::log);
+        output.lines().map(Message::verbatim).forEach(context::log);
         // An abandoned node removal may have left the service configured not to restart.
         ports.shell(node).runChecked(NodeCommands.restoreRestart(NodeConfigs.unitName(node)));
     }

@@ -4,6 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -83,13 +84,13 @@ final class JoinNodeStep implements Step, ScriptExportable {
         NodeMembership membership = NodeMembership.of(spec, node, ports, context);
         if (node.adopted()) {
             return membership.isComplete()
-                    ? ProbeResult.satisfied(membership.toString())
-                    : new ProbeResult.Impossible(AdoptedClusterRules.nodeOfflineProblem(node, membership.toString()));
+                    ? membership.toSatisfied(membership.summary())
+                    : new ProbeResult.Impossible(AdoptedClusterRules.nodeOfflineProblem(node, membership.summary()));
         }
         NodeClient shell = ports.shell(node);
         SystemdUnitState state = shell.unitState(NodeConfigs.unitName(node));
         if (membership.isComplete() && state.isRunning()) {
-            return ProbeResult.satisfied(membership.toString());
+            return membership.toSatisfied(membership.summary());
         }
         earlierServers().stream()
                 .filter(server -> context.find(OutputKeys.facts(server.name())).isPresent())
@@ -97,7 +98,7 @@ final class JoinNodeStep implements Step, ScriptExportable {
         Optional<Problem> cause = StartupDiagnosis.findFatalCause(context, node, shell, state);
         return cause.<ProbeResult>map(ProbeResult.Impossible::new)
                 .orElseGet(() -> ProbeResult.needed(
-                        NodeConfigs.unitName(node) + " " + state + ", " + membership,
+                        Message.list(Message.words(NodeConfigs.unitName(node), state), membership.summary()),
                         new PlannedChange(
                                 PlannedChange.Verb.JOIN, NodeConfigs.unitName(node) + ".service", node.name())));
     }

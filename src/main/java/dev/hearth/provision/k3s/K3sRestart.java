@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -42,7 +44,9 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         boolean causesDowntime = node.role() == NodeRole.SERVER && spec.quorum().faultTolerance() == 0;
         return new PlannedChange(
                 PlannedChange.Verb.RESTART,
-                unitName() + ".service" + (causesDowntime ? ", API silent for some seconds" : ""),
+                causesDowntime
+                        ? MessageKey.UNIT_WITH_DOWNTIME.of(unitName() + ".service")
+                        : Message.verbatim(unitName() + ".service"),
                 node.name());
     }
 
@@ -84,7 +88,7 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
 
     public void restart(StepContext context) throws ProblemException, InterruptedException {
         requireSafe(context);
-        context.log("restart " + unitName() + " on " + node.name());
+        context.log(MessageKey.RESTARTING_UNIT.of(unitName(), node.name()));
         ports.shell(node).restartUnit(unitName());
     }
 
@@ -97,7 +101,10 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
         if (node.role() == NodeRole.AGENT
                 && shell.unitState(unitName()).isRunning()
                 && NodeMembership.of(spec, node, ports, context).status().isEmpty()) {
-            context.log("restart " + unitName() + " on " + node.name() + ": no Node");
+            context.log(Message.join(
+                    ": ",
+                    MessageKey.RESTARTING_UNIT.of(unitName(), node.name()),
+                    MessageKey.NOT_FOUND.of("Node " + node.name())));
             shell.restartUnit(unitName());
         } else {
             shell.startUnit(unitName());
@@ -105,20 +112,20 @@ public record K3sRestart(ClusterSpec spec, NodeSpec node, StepPorts ports) {
     }
 
     /** Returns what is still missing for the node to be back, or empty if it is. */
-    public Optional<String> findUnmetCondition(StepContext context) throws ProblemException, InterruptedException {
+    public Optional<Message> findUnmetCondition(StepContext context) throws ProblemException, InterruptedException {
         SystemdUnitState state = ports.shell(node).unitState(unitName());
         if (!state.isRunning()) {
-            return Optional.of(unitName() + " " + state);
+            return Optional.of(Message.words(unitName(), state));
         }
         if (node.role() == NodeRole.SERVER
                 && ports.network()
                         .pingApi(node.address(), TIMEOUT)
                         .filter(LocalNetwork.ApiPingResult::pong)
                         .isEmpty()) {
-            return Optional.of("https://" + node.address() + ":6443/ping silent");
+            return Optional.of(MessageKey.UNREACHABLE.of("https://" + node.address() + ":6443/ping"));
         }
         NodeMembership membership = NodeMembership.of(spec, node, ports, context);
-        return membership.isComplete() ? Optional.empty() : Optional.of(membership.toString());
+        return membership.isComplete() ? Optional.empty() : Optional.of(membership.summary());
     }
 
     public String unitName() {

@@ -5,13 +5,20 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptSection;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A node's membership state. It is complete when a server with etcd is Ready and a voter, or when an agent is Ready
@@ -48,12 +55,27 @@ record NodeMembership(NodeSpec node, Optional<KubernetesNode> status) {
                 .isPresent();
     }
 
-    @Override
-    public String toString() {
-        return status.map(found -> "Ready=" + found.conditions().getOrDefault("Ready", "-")
-                        + (node.role() == NodeRole.SERVER
-                                ? " EtcdIsVoter=" + found.conditions().getOrDefault("EtcdIsVoter", "-")
-                                : ""))
-                .orElse("Node " + node.name() + " absent");
+    /** Returns the probe result for a complete membership, with the conditions as a fact. */
+    ProbeResult toSatisfied(Message message) {
+        return ProbeResult.satisfied(message, new StepFact.NodeConditions(conditions()));
+    }
+
+    Message summary() {
+        return status.isEmpty()
+                ? MessageKey.NOT_FOUND.of("Node " + node.name())
+                : Message.words(conditionTypes().stream()
+                        .map(type -> type + "=" + conditions().getOrDefault(type, "-"))
+                        .toList());
+    }
+
+    private List<String> conditionTypes() {
+        return node.role() == NodeRole.SERVER ? List.of("Ready", "EtcdIsVoter") : List.of("Ready");
+    }
+
+    private Map<String, String> conditions() {
+        Map<String, String> conditions =
+                new TreeMap<>(status.map(KubernetesNode::conditions).orElse(Map.of()));
+        conditions.keySet().retainAll(conditionTypes());
+        return conditions;
     }
 }

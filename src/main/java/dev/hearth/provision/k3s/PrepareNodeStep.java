@@ -2,6 +2,8 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
@@ -70,24 +72,25 @@ final class PrepareNodeStep implements Step, ScriptExportable {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         NodeFacts facts = context.require(OutputKeys.facts(node.name()));
-        List<String> reasons = new ArrayList<>();
+        List<Message> reasons = new ArrayList<>();
         List<PlannedChange> changes = new ArrayList<>();
         if (!hasSufficientLimits(context)) {
             limitsToRaise(facts)
                     .keySet()
-                    .forEach(key -> reasons.add(key + "=" + facts.sysctl(key).orElse(0L)));
+                    .forEach(key -> reasons.add(
+                            Message.verbatim(key + "=" + facts.sysctl(key).orElse(0L))));
             changes.add(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.SYSCTL, node.name()));
         }
         if (hasStaleMirrors()) {
-            reasons.add(K3sPaths.REGISTRIES + " has mirrors");
+            reasons.add(MessageKey.STALE_MIRRORS.of(K3sPaths.REGISTRIES));
             changes.add(new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.REGISTRIES, node.name()));
         }
         return changes.isEmpty()
-                ? ProbeResult.satisfied(MINIMUM_LIMITS.keySet().stream()
+                ? ProbeResult.satisfied(Message.words(MINIMUM_LIMITS.keySet().stream()
                         .map(key -> key + "="
                                 + facts.sysctl(key).map(String::valueOf).orElse("?"))
-                        .collect(Collectors.joining(" ")))
-                : new ProbeResult.Needed(String.join(" ", reasons), changes);
+                        .toList()))
+                : new ProbeResult.Needed(Message.list(reasons), changes);
     }
 
     /**

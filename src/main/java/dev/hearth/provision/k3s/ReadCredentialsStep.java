@@ -4,6 +4,7 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -97,7 +98,8 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
         Optional<Secret> kubeconfig = shell.readKubeconfig();
         Optional<StepOutputs> tokens = K3sTokens.readAll(shell);
         if (kubeconfig.isEmpty() || tokens.isEmpty()) {
-            return ProbeResult.needed((kubeconfig.isEmpty() ? K3sPaths.KUBECONFIG : K3sPaths.TOKEN) + " absent");
+            return ProbeResult.needed(
+                    MessageKey.NOT_FOUND.of(kubeconfig.isEmpty() ? K3sPaths.KUBECONFIG : K3sPaths.TOKEN));
         }
         String version;
         try {
@@ -118,7 +120,7 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
                     OutputKeys.ADOPTED_SETTINGS,
                     server.flatMap(NodeObjects::flags).orElseGet(K3sFlags::none));
         }
-        return new ProbeResult.Satisfied(outputs, leadServer.name() + ", readyz " + version);
+        return new ProbeResult.Satisfied(outputs, MessageKey.API_READY.of(leadServer.name(), version));
     }
 
     /**
@@ -129,7 +131,7 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
         return spec.isAdopted()
                 ? new ProbeResult.Impossible(problem)
                 : new ProbeResult.Drifted(
-                        "certificates ended " + problem.args().get("until"),
+                        MessageKey.CERTIFICATES_EXPIRED.of(problem.args().getOrDefault("until", "?")),
                         spec.servers().stream()
                                 .map(server -> new PlannedChange(
                                         PlannedChange.Verb.RESTART, K3sPaths.SERVER_UNIT + ".service", server.name()))
@@ -170,8 +172,8 @@ final class ReadCredentialsStep implements Step, ScriptExportable {
                 .certificatesExpireAt()
                 .filter(until -> until.isBefore(context.now()))
                 .isPresent()) {
-            context.log("restart " + K3sPaths.SERVER_UNIT + " on "
-                    + shell.host().access().host());
+            context.log(MessageKey.RESTARTING_UNIT.of(
+                    K3sPaths.SERVER_UNIT, shell.host().access().host()));
             shell.restartUnit(K3sPaths.SERVER_UNIT);
         }
     }

@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -102,11 +104,11 @@ record ReaddressedServers(List<NodeSpec> servers, StepOutputs updatedFacts) {
 
     ProbeResult toDrift(StepContext context) {
         return new ProbeResult.Drifted(
-                "etcd knows other addresses: " + describePreviousAddresses(context),
+                MessageKey.ETCD_ADDRESSES_CHANGED.of(describePreviousAddresses(context)),
                 servers.stream()
                         .map(server -> new PlannedChange(
                                 PlannedChange.Verb.CHANGE,
-                                "/var/lib/rancher/k3s/server/db/etcd put aside, joins anew",
+                                MessageKey.ETCD_DATA_ARCHIVED_FOR_REJOIN.of("/var/lib/rancher/k3s/server/db/etcd"),
                                 server.name()))
                         .toList());
     }
@@ -122,11 +124,11 @@ record ReaddressedServers(List<NodeSpec> servers, StepOutputs updatedFacts) {
                 }
                 context.reportProgress(
                         (double) waited.toSeconds() / ELECTION_TIMEOUT.toSeconds(),
-                        blocker.get().code().id());
+                        Message.verbatim(blocker.get().code().id()));
                 context.sleep(POLL_INTERVAL);
                 blocker = findQuorumProblem(server, spec, unchanged, ports, context);
             }
-            context.log("put the etcd data of " + server.name() + " aside");
+            context.log(MessageKey.ARCHIVING_ETCD_DATA.of(server.name()));
             ports.shell(server).runChecked(NodeCommands.stopAndDiscardEtcd(K3sPaths.SERVER_UNIT));
         }
     }

@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
@@ -68,7 +70,9 @@ final class ReloadK3sStep implements Step {
                 edges,
                 restart.locks(),
                 RetryPolicy.pollUntil(
-                        Duration.ofMinutes(8), Duration.ofSeconds(3), "k3s.io/node-args of Node " + node.name()));
+                        Duration.ofMinutes(8),
+                        Duration.ofSeconds(3),
+                        MessageKey.FIELD_OF_NODE.of("k3s.io/node-args", node.name())));
     }
 
     @Override
@@ -81,19 +85,18 @@ final class ReloadK3sStep implements Step {
             return new ProbeResult.Impossible(overrides.conflict().get());
         }
         if (process.startedAt().isEmpty() && !context.wasApplied()) {
-            return ProbeResult.satisfied(restart.unitName() + " not started");
+            return ProbeResult.satisfied(MessageKey.UNIT_NOT_STARTED.of(restart.unitName()));
         }
-        List<String> reasons = restartReasons(desired, overrides, process, context);
+        List<Message> reasons = restartReasons(desired, overrides, process, context);
         if (!reasons.isEmpty()) {
             restart.requireSafe(context);
-            return new ProbeResult.Drifted(String.join("; ", reasons), List.of(restart.change()));
+            return new ProbeResult.Drifted(Message.clauses(reasons), List.of(restart.change()));
         }
-        Optional<String> missing = context.wasApplied() ? restart.findUnmetCondition(context) : Optional.empty();
+        Optional<Message> missing = context.wasApplied() ? restart.findUnmetCondition(context) : Optional.empty();
         return missing.<ProbeResult>map(ProbeResult::needed)
-                .orElseGet(() -> ProbeResult.satisfied("runs with " + K3sPaths.CONFIG
-                        + process.certificatesExpireAt()
-                                .map(until -> ", certificates until " + toDate(until))
-                                .orElse("")));
+                .orElseGet(() -> ProbeResult.satisfied(Message.list(
+                        MessageKey.CONFIG_LOADED.of(K3sPaths.CONFIG),
+                        process.certificatesExpireAt().map(until -> MessageKey.CERTIFICATES_VALID.of(toDate(until))))));
     }
 
     private static LocalDate toDate(Instant time) {
@@ -105,10 +108,10 @@ final class ReloadK3sStep implements Step {
         restart.restart(context);
     }
 
-    private List<String> restartReasons(
+    private List<Message> restartReasons(
             K3sFlags desired, K3sConfigOverrides overrides, K3sProcessInfo process, StepContext context)
             throws ProblemException, InterruptedException {
-        List<String> reasons = new ArrayList<>();
+        List<Message> reasons = new ArrayList<>();
         Optional<K3sFlags> running = runningFlags(context);
         if (running.isPresent()) {
             List<String> differences = running.get().without(NodeConfigs.UNCOMPARED_KEYS).differences(desired).stream()
@@ -116,19 +119,19 @@ final class ReloadK3sStep implements Step {
                             !overrides.keys().contains(key) || !running.get().includes(key, desired))
                     .toList();
             if (!differences.isEmpty()) {
-                reasons.add("runs with another " + String.join(", ", differences));
+                reasons.add(MessageKey.RUNNING_SETTINGS_DIFFER.of(differences));
             }
         } else if (process.isModifiedSinceStart(K3sPaths.CONFIG)) {
-            reasons.add(K3sPaths.CONFIG + " is newer than the process");
+            reasons.add(MessageKey.CHANGED_SINCE_START.of(K3sPaths.CONFIG));
         }
         if (process.isModifiedSinceStart(K3sPaths.REGISTRIES)) {
-            reasons.add(K3sPaths.REGISTRIES + " is newer than the process");
+            reasons.add(MessageKey.CHANGED_SINCE_START.of(K3sPaths.REGISTRIES));
         }
         Optional<Instant> expiry = process.certificatesExpireAt()
                 .filter(until -> until.isBefore(context.now().plus(K3sCertificateExpiry.RENEWAL_WINDOW)));
         // Weeks remain until expiry, so an offline server is brought back first.
         if (expiry.isPresent() && restart.isSafe(context)) {
-            reasons.add("certificates end " + toDate(expiry.get()));
+            reasons.add(MessageKey.CERTIFICATES_EXPIRE.of(toDate(expiry.get())));
         }
         if (reasons.isEmpty() && node.role() == NodeRole.SERVER) {
             findMissingSans().ifPresent(reasons::add);
@@ -146,11 +149,11 @@ final class ReloadK3sStep implements Step {
      * Describes the TLS SANs that the server's certificate lacks. k3s adds them when it starts (docs/facts.md, k3s:
      * names in the certificate).
      */
-    private Optional<String> findMissingSans() throws ProblemException, InterruptedException {
+    private Optional<Message> findMissingSans() throws ProblemException, InterruptedException {
         List<String> missing = new ArrayList<>(NodeConfigs.requiredSans(spec, node));
         ports.network()
                 .pingApi(node.address(), TIMEOUT)
                 .ifPresentOrElse(response -> missing.removeAll(response.sans()), missing::clear);
-        return missing.isEmpty() ? Optional.empty() : Optional.of("certificate without " + String.join(", ", missing));
+        return missing.isEmpty() ? Optional.empty() : Optional.of(MessageKey.MISSING_SAN.of(missing));
     }
 }

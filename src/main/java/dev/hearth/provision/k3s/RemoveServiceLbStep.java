@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -19,7 +21,6 @@ import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Removes what remains of k3s's ServiceLB once all servers run without it. ServiceLB would occupy the node ports that
@@ -52,12 +53,12 @@ final class RemoveServiceLbStep implements Step {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         List<ObjectRef> leftovers = findLeftovers(context);
         if (leftovers.isEmpty()) {
-            return ProbeResult.satisfied("svclb: none");
+            return ProbeResult.satisfied(MessageKey.NO_SERVICE_LB.of());
         }
         // A server that still runs ServiceLB would recreate them, and that server's own step reports why.
         spec.servers().forEach(server -> context.requireSucceeded(StepIds.reload(server)));
         return new ProbeResult.Drifted(
-                leftovers.stream().map(ObjectRef::toString).collect(Collectors.joining(", ")),
+                Message.list(leftovers),
                 leftovers.stream()
                         .map(ref -> new PlannedChange(PlannedChange.Verb.REMOVE, ref.toString(), "cluster"))
                         .toList());
@@ -66,7 +67,7 @@ final class RemoveServiceLbStep implements Step {
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         for (ObjectRef ref : findLeftovers(context)) {
-            context.log("delete " + ref);
+            context.log(MessageKey.DELETING.of(ref));
             ApiFailover.call(spec, ports, context, api -> {
                 api.objects().delete(ref);
                 return ref;

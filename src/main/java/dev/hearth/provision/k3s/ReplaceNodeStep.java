@@ -7,6 +7,8 @@ import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -73,12 +75,12 @@ final class ReplaceNodeStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         if (isSameHost(context)) {
-            return ProbeResult.satisfied("has its data");
+            return ProbeResult.satisfied(MessageKey.NODE_DATA_PRESENT.of());
         }
         Optional<KubernetesNode> existing = findNode(context);
         List<ObjectRef> stale = staleObjects(existing, context);
         if (stale.isEmpty()) {
-            return ProbeResult.satisfied("Node " + node.name() + " absent");
+            return ProbeResult.satisfied(MessageKey.NOT_FOUND.of("Node " + node.name()));
         }
         if (existing.filter(KubernetesNode::isReady).isPresent()
                 && !existing.get().internalIps().contains(node.address().toString())
@@ -96,10 +98,13 @@ final class ReplaceNodeStep implements Step {
         }
         lostVolumes(context)
                 .forEach(volume -> changes.add(new PlannedChange(
-                        PlannedChange.Verb.REMOVE, "for good: PersistentVolume " + volume.title(), node.name())));
-        String ready = existing.map(found -> "Ready=" + found.conditions().getOrDefault("Ready", "-"))
-                .orElse("Node absent");
-        return new ProbeResult.Drifted("machine without data, " + ready, changes);
+                        PlannedChange.Verb.REMOVE,
+                        MessageKey.PERMANENT_LOSS.of("PersistentVolume " + volume.title()),
+                        node.name())));
+        Message ready = existing.map(
+                        found -> Message.verbatim("Ready=" + found.conditions().getOrDefault("Ready", "-")))
+                .orElse(MessageKey.NOT_FOUND.of("Node " + node.name()));
+        return new ProbeResult.Drifted(Message.list(MessageKey.NODE_DATA_MISSING.of(), ready), changes);
     }
 
     @Override
@@ -109,7 +114,7 @@ final class ReplaceNodeStep implements Step {
         }
         if (ports.shell(node).unitState(NodeConfigs.unitName(node)).isStarted()) {
             // Rejected as a duplicate of itself, k3s restarts in a loop, which keeps the Node Ready.
-            context.log("systemctl stop " + NodeConfigs.unitName(node));
+            context.log(Message.verbatim("systemctl stop " + NodeConfigs.unitName(node)));
             ports.shell(node).runChecked(NodeCommands.stopUnit(NodeConfigs.unitName(node)));
         }
         for (Duration waited = Duration.ZERO;
@@ -121,12 +126,14 @@ final class ReplaceNodeStep implements Step {
                         .asException();
             }
             context.reportProgress(
-                    (double) waited.toSeconds() / NOT_READY_TIMEOUT.toSeconds(), "Node " + node.name() + " Ready=True");
+                    (double) waited.toSeconds() / NOT_READY_TIMEOUT.toSeconds(),
+                    Message.verbatim("Node " + node.name() + " Ready=True"));
             context.sleep(POLL_INTERVAL);
         }
-        lostVolumes(context).forEach(volume -> context.log("for good: PersistentVolume " + volume.title()));
+        lostVolumes(context)
+                .forEach(volume -> context.log(MessageKey.PERMANENT_LOSS.of("PersistentVolume " + volume.title())));
         for (ObjectRef ref : staleObjects(findNode(context), context)) {
-            context.log("delete " + ref);
+            context.log(MessageKey.DELETING.of(ref));
             ApiFailover.call(spec, ports, context, api -> {
                 api.objects().delete(ref);
                 return ref;

@@ -2,6 +2,7 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
@@ -40,7 +41,10 @@ final class SaveKubeconfigStep implements Step, ScriptExportable {
                 .filter(server -> !server.adopted())
                 .forEach(server -> edges.add(Edge.ordering(StepIds.reload(server), "renewed")));
         return StepInfos.onCluster(
-                StepIds.KUBECONFIG, "finish", RetryPolicy.immediate("context " + spec.name()), edges);
+                StepIds.KUBECONFIG,
+                "finish",
+                RetryPolicy.immediate(MessageKey.KUBECONFIG_CONTEXT.of(spec.name())),
+                edges);
     }
 
     @Override
@@ -57,10 +61,10 @@ final class SaveKubeconfigStep implements Step, ScriptExportable {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         return isStoredValid(context)
-                ? ProbeResult.satisfied("context " + spec.name() + " -> https://"
-                        + spec.addresses().vip() + ":6443")
+                ? ProbeResult.satisfied(MessageKey.KUBECONFIG_SAVED.of(
+                        spec.name(), "https://" + spec.addresses().vip() + ":6443"))
                 : ProbeResult.needed(
-                        "context " + spec.name() + " absent",
+                        MessageKey.KUBECONFIG_OUTDATED.of(spec.name()),
                         new PlannedChange(
                                 PlannedChange.Verb.WRITE,
                                 ports.kubeconfig().getFileName().toString(),

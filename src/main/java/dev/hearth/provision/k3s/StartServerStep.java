@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
@@ -75,10 +77,11 @@ final class StartServerStep implements Step, ScriptExportable {
         SystemdUnitState state = shell.unitState(K3sPaths.SERVER_UNIT);
         List<NodeSpec> stopped = serversNeededForQuorum(context);
         if (state.isRunning() && stopped.isEmpty()) {
-            return ProbeResult.satisfied(node.name() + " k3s " + state);
+            return ProbeResult.satisfied(Message.verbatim(node.name() + " k3s " + state));
         }
         if (node.adopted() && !state.isRunning()) {
-            return new ProbeResult.Impossible(AdoptedClusterRules.nodeOfflineProblem(node, "k3s " + state));
+            return new ProbeResult.Impossible(
+                    AdoptedClusterRules.nodeOfflineProblem(node, Message.verbatim("k3s " + state)));
         }
         if (node.equals(spec.firstServer()) && !state.isRunning()) {
             context.requireSucceeded(StepIds.install(node));
@@ -88,14 +91,14 @@ final class StartServerStep implements Step, ScriptExportable {
                 ? QuorumLossCheck.check(spec, ports, context)
                 : Optional.empty();
         if (quorumLoss.isPresent()) {
-            return new ProbeResult.Stalled(node.name() + " k3s " + state, quorumLoss.get());
+            return new ProbeResult.Stalled(Message.verbatim(node.name() + " k3s " + state), quorumLoss.get());
         }
         List<PlannedChange> changes = Stream.concat(
                         state.isRunning() ? Stream.empty() : Stream.of(node), stopped.stream())
                 .map(server -> new PlannedChange(PlannedChange.Verb.START, "k3s.service", server.name()))
                 .toList();
         return cause.<ProbeResult>map(ProbeResult.Impossible::new)
-                .orElseGet(() -> new ProbeResult.Needed(node.name() + " k3s " + state, changes));
+                .orElseGet(() -> new ProbeResult.Needed(Message.verbatim(node.name() + " k3s " + state), changes));
     }
 
     @Override
@@ -124,7 +127,7 @@ final class StartServerStep implements Step, ScriptExportable {
         List<NodeSpec> others = serversNeededForQuorum(context);
         ports.shell(leadServer(context)).startUnit(K3sPaths.SERVER_UNIT);
         for (NodeSpec server : others) {
-            context.log("start k3s on " + server.name());
+            context.log(MessageKey.STARTING_UNIT.of(K3sPaths.SERVER_UNIT, server.name()));
             ports.shell(server).startUnit(K3sPaths.SERVER_UNIT);
         }
     }

@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -110,7 +112,8 @@ final class UploadK3sStep implements Step, ScriptExportable {
                 ? ports.shell(node).k3sVersion().filter(found -> !found.equals(k3s.version()))
                 : Optional.empty();
         if (otherVersion.isPresent()) {
-            return ProbeResult.satisfied("k3s " + otherVersion.get() + ", planned " + k3s.version());
+            return ProbeResult.satisfied(
+                    MessageKey.RUNNING_OTHER_VERSION.of("k3s " + otherVersion.get(), k3s.version()));
         }
         if (checksum.isPresent()
                 && downloadedChecksum.isEmpty()
@@ -118,8 +121,10 @@ final class UploadK3sStep implements Step, ScriptExportable {
             return upToDate(checksum.get());
         }
         return ProbeResult.needed(
-                K3sPaths.BINARY
-                        + (checksum.isPresent() ? " sha256 " + checksum.get().substring(0, 12) : " absent"),
+                checksum.isPresent()
+                        ? Message.verbatim(
+                                K3sPaths.BINARY + " sha256 " + checksum.get().substring(0, 12))
+                        : MessageKey.NOT_FOUND.of(K3sPaths.BINARY),
                 new PlannedChange(PlannedChange.Verb.UPLOAD, K3sPaths.BINARY, node.name()));
     }
 
@@ -135,7 +140,7 @@ final class UploadK3sStep implements Step, ScriptExportable {
     }
 
     private static ProbeResult upToDate(String checksum) {
-        return ProbeResult.satisfied(K3sPaths.BINARY + " sha256 " + checksum.substring(0, 12));
+        return ProbeResult.satisfied(Message.verbatim(K3sPaths.BINARY + " sha256 " + checksum.substring(0, 12)));
     }
 
     /**

@@ -5,6 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.RolloutStatus;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -66,7 +68,7 @@ final class VerifyClusterStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         KubernetesApi api = ports.openApiAtVip(spec, context);
         List<KubernetesNode> found = api.nodes();
-        List<String> missing = new ArrayList<>();
+        List<Message> missing = new ArrayList<>();
         Set<String> offlineBefore = context.find(OutputKeys.MEMBERS_BEFORE)
                 .map(ClusterMembers::offlineNodes)
                 .orElse(Set.of());
@@ -80,14 +82,14 @@ final class VerifyClusterStep implements Step, ScriptExportable {
             if (!membership.isComplete() && offlineBefore.contains(node.name())) {
                 offline.add(node.name());
             } else if (!membership.isComplete()) {
-                missing.add(node.name() + " " + membership);
+                missing.add(Message.words(node.name(), membership.summary()));
             }
         }
         List<KubernetesNode> cordoned = cordonedForRemoval(found);
         if (!cordoned.isEmpty()) {
             return new ProbeResult.Drifted(
-                    "kept for a removal that did not end: "
-                            + cordoned.stream().map(KubernetesNode::name).collect(Collectors.joining(", ")),
+                    MessageKey.STILL_CORDONED.of(
+                            cordoned.stream().map(KubernetesNode::name).toList()),
                     cordoned.stream()
                             .map(node -> new PlannedChange(
                                     PlannedChange.Verb.CHANGE,
@@ -98,28 +100,30 @@ final class VerifyClusterStep implements Step, ScriptExportable {
         Optional<RolloutStatus> kubeVip = api.daemonSetRollout(KubeVipManifests.NAMESPACE, KubeVipManifests.DAEMON_SET);
         if (!spec.isAdopted()
                 && kubeVip.filter(status -> isRolledOut(status, offline)).isEmpty()) {
-            missing.add(KubeVipManifests.DAEMON_SET + " "
-                    + kubeVip.map(status -> status.ready() + "/" + status.desired())
-                            .orElse("absent"));
+            missing.add(kubeVip.map(status -> Message.words(KubeVipManifests.DAEMON_SET, status.summary()))
+                    .orElse(MessageKey.NOT_FOUND.of(KubeVipManifests.DAEMON_SET)));
         }
         long ready = found.stream().filter(KubernetesNode::isReady).count();
         long voters = found.stream().filter(KubernetesNode::isEtcdVoter).count();
         if (missing.isEmpty()) {
             Optional<NodeSpec> apiNode = spec.apiNode();
-            String address = apiNode.isPresent()
-                    ? "API " + apiNode.get().address() + " of " + apiNode.get().name()
-                    : "VIP " + spec.addresses().vip() + " on "
-                            + api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
-                                    .orElse("?");
-            return ProbeResult.satisfied(ready + " Ready, " + voters + " voters, " + address
-                    + (offline.isEmpty() ? "" : "; away as before: " + String.join(", ", offline)));
+            Message address = apiNode.isPresent()
+                    ? MessageKey.API_REACHABLE.of(
+                            apiNode.get().address(), apiNode.get().name())
+                    : MessageKey.VIP_HOLDER.of(
+                            spec.addresses().vip(),
+                            api.leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
+                                    .orElse("?"));
+            return ProbeResult.satisfied(Message.clauses(
+                    Message.list(MessageKey.NODES_READY.of(ready), MessageKey.ETCD_MEMBERS.of(voters), address),
+                    offline.isEmpty() ? Message.EMPTY : MessageKey.STILL_OFFLINE.of(offline)));
         }
-        String summary = String.join("; ", missing);
+        Message summary = Message.clauses(missing);
         return found.stream()
                 .map(VerifyClusterStep::findPressure)
                 .flatMap(Optional::stream)
                 .findFirst()
-                .<ProbeResult>map(problem -> new ProbeResult.Stalled(summary + "; " + problem.args(), problem))
+                .<ProbeResult>map(problem -> new ProbeResult.Stalled(Message.clauses(summary, problem.args()), problem))
                 .orElseGet(() -> ProbeResult.needed(summary));
     }
 
@@ -171,7 +175,7 @@ final class VerifyClusterStep implements Step, ScriptExportable {
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         KubernetesApi api = ports.openApiAtVip(spec, context);
         for (KubernetesNode node : cordonedForRemoval(api.nodes())) {
-            context.log("uncordon " + node.name());
+            context.log(MessageKey.UNCORDONING.of(node.name()));
             api.objects().uncordon(node.name());
         }
     }

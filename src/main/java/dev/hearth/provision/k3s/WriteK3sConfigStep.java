@@ -4,6 +4,8 @@ package dev.hearth.provision.k3s;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
@@ -29,7 +31,6 @@ import dev.hearth.support.ShellQuoting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Writes a node's config.yaml. If k3s is already running, a difference counts as drift, and {@link ReloadK3sStep} makes
@@ -72,19 +73,19 @@ final class WriteK3sConfigStep implements Step, ScriptExportable {
         NodeClient shell = ports.shell(node);
         Optional<String> text = shell.readFile(K3sPaths.CONFIG);
         if (text.isEmpty()) {
-            return new ProbeResult.Needed(K3sPaths.CONFIG + " absent", plannedChanges());
+            return new ProbeResult.Needed(MessageKey.NOT_FOUND.of(K3sPaths.CONFIG), plannedChanges());
         }
         Optional<K3sConfig> existing = K3sConfig.parse(text.get());
         K3sConfig desired = desiredConfig(existing, shell, context);
         boolean member = context.require(OutputKeys.facts(node.name())).k3s().hasServerData();
         List<String> userSettings = NodeConfigFile.findUserSettings(text.get(), desired);
-        List<String> differences = existing.map(config -> NodeConfigs.differences(spec, node, config, desired, member))
-                .orElseGet(() -> Stream.concat(Stream.of("format"), userSettings.stream())
-                        .toList());
+        Message differences = existing.map(
+                        config -> Message.list(NodeConfigs.differences(spec, node, config, desired, member)))
+                .orElseGet(() -> Message.list(MessageKey.CONFIG_FORMAT.of(), userSettings));
         if (differences.isEmpty()) {
-            return ProbeResult.satisfied(K3sPaths.CONFIG);
+            return ProbeResult.satisfied(Message.verbatim(K3sPaths.CONFIG));
         }
-        String reason = K3sPaths.CONFIG + " differs: " + String.join(", ", differences);
+        Message reason = MessageKey.CONFIG_DIFFERS.of(K3sPaths.CONFIG, differences);
         List<PlannedChange> changes = NodeConfigFile.changes(node.name(), userSettings);
         return shell.unitState(NodeConfigs.unitName(node)).isStarted()
                 ? new ProbeResult.Drifted(reason, changes)

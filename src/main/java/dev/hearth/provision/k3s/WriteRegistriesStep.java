@@ -2,6 +2,8 @@
 package dev.hearth.provision.k3s;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -51,14 +53,14 @@ final class WriteRegistriesStep implements Step, ScriptExportable {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         Optional<String> text = ports.shell(node).readFile(K3sPaths.REGISTRIES);
         if (text.filter(desired.revealText()::equals).isPresent()) {
-            return ProbeResult.satisfied(K3sPaths.REGISTRIES);
+            return ProbeResult.satisfied(Message.verbatim(K3sPaths.REGISTRIES));
         }
         if (text.isPresent() && !RegistriesFile.isWrittenByHearth(text.get())) {
             return new ProbeResult.Impossible(Problem.blocking(
                     ProblemCode.NODE_FILE_FOREIGN, Map.of("node", node.name(), "path", K3sPaths.REGISTRIES)));
         }
         return ProbeResult.needed(
-                K3sPaths.REGISTRIES + (text.isPresent() ? " differs" : " absent"),
+                (text.isPresent() ? MessageKey.DIFFERS : MessageKey.NOT_FOUND).of(K3sPaths.REGISTRIES),
                 new PlannedChange(PlannedChange.Verb.WRITE, K3sPaths.REGISTRIES, node.name()));
     }
 

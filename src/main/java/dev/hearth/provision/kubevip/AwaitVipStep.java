@@ -3,6 +3,8 @@ package dev.hearth.provision.kubevip;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -61,10 +63,8 @@ public final class AwaitVipStep implements Step, ScriptExportable {
         Optional<LocalNetwork.ApiPingResult> response = ports.network().pingApi(vip, Duration.ofSeconds(2));
         if (response.isEmpty() || !response.get().pong()) {
             return diagnoseUnreachable(
-                    vip + " silent"
-                            + leaseHolder(context)
-                                    .map(name -> ", lease " + name)
-                                    .orElse(""),
+                    Message.list(
+                            MessageKey.UNREACHABLE.of(vip), leaseHolder(context).map(MessageKey.LEASE_HOLDER::of)),
                     context);
         }
         String expected = caHash(context.require(OutputKeys.TOKEN).revealText());
@@ -80,13 +80,15 @@ public final class AwaitVipStep implements Step, ScriptExportable {
                             shorten(expected))));
         }
         if (!response.get().sans().contains(vip.toString())) {
-            return ProbeResult.needed(
-                    "SAN without " + vip + ": " + response.get().sans());
+            return ProbeResult.needed(Message.join(
+                    ": ",
+                    MessageKey.MISSING_SAN.of(vip),
+                    Message.list(response.get().sans())));
         }
         return new ProbeResult.Satisfied(
                 StepOutputs.of(OutputKeys.VIP, vip),
-                vip + " pong"
-                        + leaseHolder(context).map(name -> " from " + name).orElse(""));
+                Message.list(
+                        MessageKey.VIP_REACHABLE.of(vip), leaseHolder(context).map(MessageKey.LEASE_HOLDER::of)));
     }
 
     @Override
@@ -106,14 +108,14 @@ public final class AwaitVipStep implements Step, ScriptExportable {
     }
 
     /** Checks kube-vip's pods, because the VIP is not announced until one of them runs. */
-    private ProbeResult diagnoseUnreachable(String reason, StepContext context)
+    private ProbeResult diagnoseUnreachable(Message reason, StepContext context)
             throws ProblemException, InterruptedException {
         Optional<PodFailure> failure = ApiFailover.call(spec, ports, context, api -> {
             Optional<LiveObject> kubeVip = api.objects().get(LiveKubeVip.DAEMON_SET);
             return kubeVip.isPresent() ? PodFailure.of(kubeVip.get(), api.objects()) : Optional.empty();
         });
         return failure.<ProbeResult>map(
-                        found -> new ProbeResult.Stalled(reason + ", " + found.summary(), found.problem()))
+                        found -> new ProbeResult.Stalled(Message.list(reason, found.summary()), found.problem()))
                 .orElseGet(() -> ProbeResult.needed(reason));
     }
 

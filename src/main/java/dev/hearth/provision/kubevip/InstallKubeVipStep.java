@@ -5,6 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -27,6 +29,7 @@ import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.k3s.config.EtcdTiming;
 import dev.hearth.provision.manifest.NewerVersionCheck;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.Parallel;
 import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
@@ -95,7 +98,7 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
                 case ABSENT -> changes.add(new PlannedChange(PlannedChange.Verb.CREATE, object, "cluster"));
                 case DIFFERENT -> {
                     drifted = true;
-                    changes.add(new PlannedChange(PlannedChange.Verb.CHANGE, object, "cluster"));
+                    changes.add(ObjectChanges.update(manifests.get(i).ref(), "cluster"));
                 }
                 case FOREIGN -> {
                     return new ProbeResult.Impossible(
@@ -104,13 +107,14 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
             }
         }
         if (changes.isEmpty()) {
-            return ProbeResult.satisfied("kube-vip " + release.version() + " as planned");
+            return ProbeResult.satisfied(MessageKey.UP_TO_DATE.of("kube-vip " + release.version()));
         }
-        Optional<String> upgraded = NewerVersionCheck.findNewer(manifests, api, ports.gitOps());
+        Optional<Message> upgraded = NewerVersionCheck.findNewer(manifests, api, ports.gitOps());
         if (upgraded.isPresent()) {
             return ProbeResult.satisfied(upgraded.get());
         }
-        String reason = changes.stream().map(PlannedChange::subject).collect(Collectors.joining(", "));
+        Message reason =
+                Message.list(changes.stream().map(PlannedChange::subject).toList());
         return drifted ? new ProbeResult.Drifted(reason, changes) : new ProbeResult.Needed(reason, changes);
     }
 
@@ -148,7 +152,7 @@ public final class InstallKubeVipStep implements Step, ScriptExportable {
         requireUnusedVip(context);
         List<KubernetesManifest> manifests = ApiFailover.call(spec, ports, context, api -> manifests(api, context));
         for (KubernetesManifest manifest : manifests) {
-            context.log("apply " + manifest.ref());
+            context.log(MessageKey.APPLYING.of(manifest.ref()));
             ApiFailover.call(spec, ports, context, api -> {
                 api.apply(manifest);
                 return manifest;

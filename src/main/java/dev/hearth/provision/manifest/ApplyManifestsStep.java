@@ -6,6 +6,8 @@ import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.kubernetes.RolloutStatus;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -88,7 +90,7 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
          *
          * @return a description of what is missing, or empty if the condition holds
          */
-        Optional<String> findUnmetCondition(KubernetesApi api, StepContext context)
+        Optional<Message> findUnmetCondition(KubernetesApi api, StepContext context)
                 throws ProblemException, InterruptedException;
     }
 
@@ -131,8 +133,8 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
      * Returns the poll target for a step that waits for several workloads. The probe result names the one that is not
      * ready.
      */
-    public static String podsIn(String namespace) {
-        return "pods in " + namespace;
+    public static Message podsIn(String namespace) {
+        return MessageKey.PODS_IN_NAMESPACE.of(namespace);
     }
 
     @Override
@@ -164,25 +166,24 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
         }
         List<PlannedChange> changes = comparison.changes();
         if (!changes.isEmpty()) {
-            Optional<String> upgraded = NewerVersionCheck.findNewer(workloads.manifests(context), api, ports.gitOps());
+            Optional<Message> upgraded = NewerVersionCheck.findNewer(workloads.manifests(context), api, ports.gitOps());
             if (upgraded.isPresent()) {
                 return ProbeResult.satisfied(upgraded.get());
             }
             return comparison.hasDrift()
                     ? new ProbeResult.Drifted(
-                            abbreviate(
+                            Message.abbreviate(
                                     changes.stream().map(PlannedChange::subject).toList()),
                             changes)
                     : new ProbeResult.Needed(
-                            abbreviate(
+                            Message.abbreviate(
                                     changes.stream().map(PlannedChange::subject).toList()),
                             changes);
         }
         if (!comparison.awaitingSync().isEmpty()) {
-            return ProbeResult.needed("in Git, not in the cluster yet: "
-                    + abbreviate(comparison.awaitingSync().stream()
-                            .map(each -> each.desired().ref().toString())
-                            .toList()));
+            return ProbeResult.needed(MessageKey.AWAITING_SYNC.of(Message.abbreviate(comparison.awaitingSync().stream()
+                    .map(each -> each.desired().ref().toString())
+                    .toList())));
         }
         // Do not wait for a SealedSecret that the user resealed in Git, which decrypts to the user's value, or for
         // objects that the user removed there.
@@ -190,15 +191,20 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
                 || (comparison.userModifiedCount() == manifests.size()
                         && manifests.stream()
                                 .allMatch(manifest -> manifest.ref().kind().equals(SealedSecretSpec.KIND)));
-        String applied = manifests.size() == 1 ? manifests.getFirst().ref().toString() : manifests.size() + " objects";
-        String checked = userManaged
+        Message applied = manifests.size() == 1
+                ? Message.verbatim(manifests.getFirst().ref())
+                : MessageKey.OBJECT_COUNT.of(manifests.size());
+        Message checked = userManaged
                         || readiness.equals(NO_EXTRA_CHECK)
                         || applied.equals(info.retryPolicy().pollTarget())
-                ? ""
-                : ", " + info.retryPolicy().pollTarget();
-        String evidence = applied
-                + checked
-                + (comparison.userModifiedCount() > 0 ? ", " + comparison.userModifiedCount() + " as in Git" : "");
+                ? Message.EMPTY
+                : info.retryPolicy().pollTarget();
+        Message evidence = Message.list(
+                applied,
+                checked,
+                comparison.userModifiedCount() > 0
+                        ? MessageKey.CUSTOMIZED_IN_GIT.of(comparison.userModifiedCount())
+                        : Message.EMPTY);
         Optional<ProbeResult> pods = checkWorkloads(api, manifests);
         Optional<ProbeResult> missing = pods.isPresent() || userManaged
                 ? pods
@@ -236,7 +242,8 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
         if (!comparison.toCommit().isEmpty()) {
             comparison
                     .toCommit()
-                    .forEach(each -> context.log("write " + each.desired().ref() + " into the repository"));
+                    .forEach(each -> context.log(
+                            MessageKey.COMMITTING_OBJECT.of(each.desired().ref())));
             ports.gitOps().write(comparison.toCommit());
         }
         Map<String, String> revisions = new TreeMap<>();
@@ -264,7 +271,7 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
     private static void applyInOrder(List<KubernetesManifest> manifests, KubernetesApi api, StepContext context)
             throws ProblemException, InterruptedException {
         for (List<KubernetesManifest> group : ApplyOrder.groups(manifests)) {
-            group.forEach(manifest -> context.log("apply " + manifest.ref()));
+            group.forEach(manifest -> context.log(MessageKey.APPLYING.of(manifest.ref())));
             Parallel.map(group, manifest -> {
                 api.apply(manifest);
                 return manifest;
@@ -292,11 +299,6 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
                 .get(ArgoCdManifests.application(application))
                 .flatMap(found -> found.text("status", "sync", "revision"))
                 .orElse("");
-    }
-
-    private static String abbreviate(List<String> names) {
-        return names.stream().limit(5).collect(Collectors.joining(", "))
-                + (names.size() > 5 ? " and " + (names.size() - 5) + " more" : "");
     }
 
     /** Opens the API at the VIP. Components are installed only after the control plane is up. */
@@ -328,11 +330,11 @@ public final class ApplyManifestsStep implements Step, GitManaged, ScriptExporta
         if (rollout.isComplete() || (rollout.desired() == 0 && !ref.kind().equals("DaemonSet"))) {
             return Optional.empty();
         }
-        String reason = ref + " " + rollout;
+        Message reason = Message.words(ref, rollout.summary());
         Optional<PodFailure> failure = PodFailure.of(workload.get(), api.objects());
         return Optional.of(failure.<ProbeResult>map(found -> found.permanent()
                         ? new ProbeResult.Impossible(found.problem())
-                        : new ProbeResult.Stalled(reason + ", " + found.summary(), found.problem()))
+                        : new ProbeResult.Stalled(Message.list(reason, found.summary()), found.problem()))
                 .orElseGet(() -> ProbeResult.needed(reason)));
     }
 }

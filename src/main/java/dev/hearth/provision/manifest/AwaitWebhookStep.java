@@ -3,6 +3,8 @@ package dev.hearth.provision.manifest;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
@@ -55,12 +57,12 @@ public final class AwaitWebhookStep implements Step, ScriptExportable {
         KubernetesApi api = ports.openApiAtVip(spec, context);
         try {
             api.objects().dryRunApply(sample);
-            return ProbeResult.satisfied("dry run of " + sample.ref() + " admitted");
+            return ProbeResult.satisfied(MessageKey.DRY_RUN_ADMITTED.of(sample.ref()));
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.WEBHOOK_SILENT) {
                 return NETWORK_FAILURE.matcher(e.problem().detail()).find()
-                        ? new ProbeResult.Stalled(e.problem().detail(), e.problem())
-                        : ProbeResult.needed(e.problem().detail());
+                        ? new ProbeResult.Stalled(Message.verbatim(e.problem().detail()), e.problem())
+                        : ProbeResult.needed(Message.verbatim(e.problem().detail()));
             }
             throw e;
         }

@@ -11,6 +11,7 @@ import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesApi.ApplyState;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.GitOpsRepository.FileState;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.Parallel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -133,12 +134,12 @@ record ManifestComparison(List<Row> rows) {
         for (Row row : rows) {
             String object = row.manifest().ref().toString();
             if (row.needsDirectApply()) {
-                changes.add(new PlannedChange(
-                        row.applied() == ApplyState.ABSENT ? PlannedChange.Verb.CREATE : PlannedChange.Verb.CHANGE,
-                        object,
-                        "cluster"));
+                changes.add(
+                        row.applied() == ApplyState.ABSENT
+                                ? new PlannedChange(PlannedChange.Verb.CREATE, object, "cluster")
+                                : ObjectChanges.update(row.manifest().ref(), "cluster"));
             } else if (row.isAutoSyncedWith(FileState.OUTDATED)) {
-                changes.add(new PlannedChange(PlannedChange.Verb.CHANGE, object, "repository"));
+                changes.add(ObjectChanges.update(row.manifest().ref(), "repository"));
             }
         }
         return changes;

@@ -4,6 +4,8 @@ package dev.hearth.provision.manifest;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ImageName;
 import dev.hearth.manifest.WorkloadImages;
@@ -31,7 +33,7 @@ public final class NewerVersionCheck {
      * Returns the running and planned versions as evidence. Returns empty if the running version is not newer, or is
      * newer only through the user's change in Git, in which case everything else still follows the plan.
      */
-    public static Optional<String> findNewer(
+    public static Optional<Message> findNewer(
             Collection<KubernetesManifest> planned, KubernetesApi api, GitOpsRepository gitOps)
             throws ProblemException, InterruptedException {
         List<KubernetesManifest> workloads = planned.stream()
@@ -54,7 +56,7 @@ public final class NewerVersionCheck {
      * Takes the tag that most of a component's images have as its version, because a supporting image, such as Argo
      * CD's Redis, may be upgraded on its own.
      */
-    private static Optional<String> compareVersions(List<KubernetesManifest> workloads, KubernetesApi api)
+    private static Optional<Message> compareVersions(List<KubernetesManifest> workloads, KubernetesApi api)
             throws ProblemException, InterruptedException {
         List<ImagePair> pairs = Parallel.map(workloads, manifest -> {
                     Set<String> running = api.objects()
@@ -79,8 +81,8 @@ public final class NewerVersionCheck {
                         version.filter(pair.planned().reference()::equals).isPresent()
                                 && pair.running().isNewerThan(pair.planned()))
                 .findFirst()
-                .map(pair -> "runs " + pair.running().reference() + ", planned "
-                        + pair.planned().reference());
+                .map(pair -> MessageKey.RUNNING_OTHER_VERSION.of(
+                        pair.running().reference(), pair.planned().reference()));
     }
 
     private static List<ImagePair> pairs(Set<String> planned, Set<String> running) {

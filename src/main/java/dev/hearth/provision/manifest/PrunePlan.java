@@ -3,6 +3,7 @@ package dev.hearth.provision.manifest;
 
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepContext;
@@ -110,7 +111,7 @@ public record PrunePlan(List<Row> rows) {
         List<ObsoleteObject> files =
                 rows.stream().filter(Row::hasFileToRemove).map(Row::toObsolete).toList();
         if (!files.isEmpty()) {
-            files.forEach(file -> context.log("remove " + file.ref() + " from the repository"));
+            files.forEach(file -> context.log(MessageKey.REMOVING_FROM_REPOSITORY.of(file.ref())));
             gitOps.remove(files);
         }
         Set<String> applications = rows.stream()
@@ -125,7 +126,7 @@ public record PrunePlan(List<Row> rows) {
             context.sleep(POLL_INTERVAL);
         }
         for (Row row : rows.stream().filter(Row::isRemovable).toList()) {
-            context.log("delete " + row.ref());
+            context.log(MessageKey.DELETING.of(row.ref()));
             objects.delete(row.ref());
         }
     }

@@ -4,6 +4,7 @@ package dev.hearth.provision.metallb;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.RetryPolicy;
@@ -55,7 +56,8 @@ final class MetalLbSteps {
                 RetryPolicy.pollUntil(
                         Duration.ofMinutes(3),
                         Duration.ofSeconds(5),
-                        "dry run of " + MetalLbManifests.webhookTestObject().ref()),
+                        MessageKey.DRY_RUN.of(
+                                MetalLbManifests.webhookTestObject().ref())),
                 List.of(Edge.hard(PlatformStepIds.METALLB, "webhook")));
         StepInfo poolsInfo = StepInfos.onCluster(
                 PlatformStepIds.ADDRESS_POOLS,

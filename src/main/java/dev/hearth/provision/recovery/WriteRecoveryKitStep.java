@@ -5,6 +5,8 @@ import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.RecoverySpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -101,48 +103,48 @@ final class WriteRecoveryKitStep implements Step {
                 complete && !RecoveryKitContents.acmeCertificate(api).isEmpty();
         Optional<String> cacheKey = verificationKey(hasCertificate, secrets, issuers, supportingFiles(context));
         if (cacheKey.filter(storage.verifications()::contains).isPresent()) {
-            return satisfied(secrets.size(), "proved before, unchanged");
+            return satisfied(MessageKey.KIT_KEYS_UNCHANGED.of(secrets.size()));
         }
         var found = OpenedRecoveryKit.open(file(), SecretRef.recoveryPassphrase(), storage);
         if (found.isEmpty()) {
-            return ProbeResult.needed("absent", change());
+            return ProbeResult.needed(MessageKey.KIT_NOT_WRITTEN.of(), change());
         }
         OpenedRecoveryKit kit = found.get();
         List<SealingKey> clusterKeys = SealingKeyParser.parse(secrets);
         List<SealingKey> stored = kit.sealingKeys();
         rejectForeignKit(kit, stored, clusterKeys, context);
-        List<String> stale = new ArrayList<>();
+        List<Message> stale = new ArrayList<>();
         long covered = clusterKeys.stream()
                 .map(SealingKey::certificate)
                 .filter(certificate -> canUnseal(stored, certificate))
                 .count();
         if (covered < clusterKeys.size()) {
-            stale.add("sealing keys " + covered + "/" + clusterKeys.size());
+            stale.add(MessageKey.KIT_KEY_COVERAGE.of(covered, clusterKeys.size()));
         }
         supportingFiles(context).forEach((name, expected) -> {
             if (kit.file(name)
                     .filter(content -> isCurrent(name, content, expected))
                     .isEmpty()) {
-                stale.add(name);
+                stale.add(Message.verbatim(name));
             }
         });
         if (!kit.manifests(OpenedRecoveryKit.ISSUERS)
                 .containsAll(issuers.stream()
                         .map(RecoveryKitContents::toPortableManifest)
                         .toList())) {
-            stale.add(OpenedRecoveryKit.ISSUERS);
+            stale.add(Message.verbatim(OpenedRecoveryKit.ISSUERS));
         }
         if (hasCertificate && kit.file(OpenedRecoveryKit.CERTIFICATE).isEmpty()) {
-            stale.add(OpenedRecoveryKit.CERTIFICATE);
+            stale.add(Message.verbatim(OpenedRecoveryKit.CERTIFICATE));
         }
         if (!stale.isEmpty()) {
-            return new ProbeResult.Drifted("stale: " + String.join(", ", stale), List.of(change()));
+            return new ProbeResult.Drifted(MessageKey.KIT_OUTDATED.of(stale), List.of(change()));
         }
         cacheKey.ifPresent(storage.verifications()::add);
-        return satisfied(covered, "open a test value");
+        return satisfied(MessageKey.KIT_KEYS_VERIFIED.of(covered));
     }
 
-    private ProbeResult satisfied(long keys, String verification) {
+    private ProbeResult satisfied(Message verification) {
         if (isLocalPreparation()) {
             try {
                 writeMarker();
@@ -150,9 +152,10 @@ final class WriteRecoveryKitStep implements Step {
                 // The kit is valid regardless, and the next probe writes the marker.
             }
         }
-        String copyLocation =
-                recovery.backupLocation() == null ? "no copy noted" : "copy at " + recovery.backupLocation();
-        return ProbeResult.satisfied(keys + "/" + keys + " sealing keys " + verification + ", " + copyLocation);
+        Message copyLocation = recovery.backupLocation() == null
+                ? MessageKey.KIT_NO_BACKUP.of()
+                : MessageKey.KIT_BACKUP.of(recovery.backupLocation());
+        return ProbeResult.satisfied(Message.list(verification, copyLocation));
     }
 
     /**
@@ -205,7 +208,7 @@ final class WriteRecoveryKitStep implements Step {
                 files.put(each.getKey(), Secret.of(YamlDocuments.toListDocument(objects)));
             }
         }
-        context.log("write " + file() + ": " + String.join(", ", files.keySet()));
+        context.log(MessageKey.WRITING.of(file(), files.keySet()));
         storage.kits().write(file(), passphrase, files);
         writeMarker();
     }

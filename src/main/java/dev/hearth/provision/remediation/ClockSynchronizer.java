@@ -2,6 +2,7 @@
 package dev.hearth.provision.remediation;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.node.ScriptOutput;
@@ -29,8 +30,8 @@ record ClockSynchronizer(NodeSpec node, StepPorts ports) {
             Optional<Double> after = current.number("time.started");
             if (current.first("time.synced").filter("yes"::equals).isPresent()) {
                 if (before.isPresent() && after.isPresent()) {
-                    context.log(String.format(
-                            Locale.ROOT, "%s: clock set by %+.1f s", node.name(), after.get() - before.get()));
+                    context.log(MessageKey.CLOCK_ADJUSTED.of(
+                            node.name(), String.format(Locale.ROOT, "%+.1f", after.get() - before.get())));
                 }
                 return;
             }

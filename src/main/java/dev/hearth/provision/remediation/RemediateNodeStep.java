@@ -4,6 +4,7 @@ package dev.hearth.provision.remediation;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -122,7 +123,7 @@ final class RemediateNodeStep implements Step {
         if (diagnose() instanceof RemediationStatus.Needed needed) {
             NodeClient shell = ports.shell(node);
             for (RemediationStatus.Action action : needed.actions()) {
-                context.log(node.name() + ": " + action.description());
+                context.log(Message.verbatim(node.name() + ": " + action.description()));
                 switch (action.command().name()) {
                     case "reboot" -> new NodeReboot(node, ports).run(action.command(), context);
                     case "set-ntp" -> new ClockSynchronizer(node, ports).run(action.command(), context);

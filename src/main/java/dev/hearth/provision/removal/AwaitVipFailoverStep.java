@@ -3,6 +3,8 @@ package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
@@ -57,8 +59,9 @@ final class AwaitVipFailoverStep implements Step {
                 .filter(LocalNetwork.ApiPingResult::pong)
                 .isPresent();
         return reachable
-                ? ProbeResult.satisfied(vip + " pong from " + holder)
-                : ProbeResult.needed(vip + " silent, lease " + holder);
+                ? ProbeResult.satisfied(
+                        Message.list(MessageKey.VIP_REACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)))
+                : ProbeResult.needed(Message.list(MessageKey.UNREACHABLE.of(vip), MessageKey.LEASE_HOLDER.of(holder)));
     }
 
     @Override

@@ -4,6 +4,7 @@ package dev.hearth.provision.removal;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.LocalVolume;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -55,11 +56,11 @@ final class CheckLocalVolumesStep implements Step {
         List<LocalVolume> volumes =
                 ApiFailover.call(remaining, ports, context, api -> NodeVolumes.of(node, api.objects()));
         if (volumes.isEmpty()) {
-            return ProbeResult.satisfied("PersistentVolumes on " + node + ": none");
+            return ProbeResult.satisfied(MessageKey.NO_LOCAL_VOLUMES.of(node));
         }
         String description = volumes.stream().map(LocalVolume::toString).collect(Collectors.joining("; "));
         if (removal.acceptedRisks().volumeLoss()) {
-            return ProbeResult.satisfied("lost with " + node + ": " + description);
+            return ProbeResult.satisfied(MessageKey.VOLUMES_LOST.of(node, description));
         }
         boolean reachable = context.find(OutputKeys.facts(node)).isPresent();
         return new ProbeResult.Impossible(Problem.blocking(

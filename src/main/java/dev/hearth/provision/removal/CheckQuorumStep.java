@@ -2,6 +2,8 @@
 package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -47,8 +49,8 @@ final class CheckQuorumStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         ClusterMembers members = ClusterMembers.of(remaining, removal.node(), ports, context);
-        String voterSummary = members.remainingHealthyVoters() + " of "
-                + members.quorumAfterRemoval().servers() + " voters";
+        Message voterSummary = MessageKey.ETCD_MEMBERS_HEALTHY.of(
+                members.remainingHealthyVoters(), members.quorumAfterRemoval().servers());
         if (members.findTarget().isEmpty() || members.currentQuorum().equals(members.quorumAfterRemoval())) {
             return satisfied(members, voterSummary);
         }
@@ -82,10 +84,10 @@ final class CheckQuorumStep implements Step {
                             "after",
                             String.valueOf(toleranceAfter))));
         }
-        return satisfied(members, voterSummary + ", " + toleranceAfter + " may fail");
+        return satisfied(members, Message.list(voterSummary, MessageKey.FAULT_TOLERANCE.of(toleranceAfter)));
     }
 
-    private static ProbeResult satisfied(ClusterMembers members, String evidence) {
+    private static ProbeResult satisfied(ClusterMembers members, Message evidence) {
         return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.MEMBERS_BEFORE, members), evidence);
     }
 

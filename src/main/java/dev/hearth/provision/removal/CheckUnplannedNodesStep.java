@@ -4,6 +4,8 @@ package dev.hearth.provision.removal;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
@@ -17,7 +19,6 @@ import dev.hearth.provision.step.StepIds;
 import dev.hearth.provision.step.StepInfos;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Checks whether the cluster has nodes that are not in this plan, such as ones added from another computer. They would
@@ -50,13 +51,13 @@ final class CheckUnplannedNodesStep implements Step {
         try {
             found = UnplannedNodes.listClusterNodes(spec, ports, context);
         } catch (ProblemException e) {
-            context.log(String.valueOf(e.getMessage()));
+            context.log(Message.verbatim(String.valueOf(e.getMessage())));
         }
         return found.map(nodes -> UnplannedNodes.findProblem(nodes, spec.nodes())
                         .<ProbeResult>map(ProbeResult.Impossible::new)
-                        .orElseGet(() -> ProbeResult.satisfied(nodes.size() + " nodes, all in the plan")))
-                .orElseGet(() -> ProbeResult.satisfied("no server says which nodes there are: not known beside "
-                        + spec.nodes().stream().map(NodeSpec::name).collect(Collectors.joining(", "))));
+                        .orElseGet(() -> ProbeResult.satisfied(MessageKey.ALL_NODES_PLANNED.of(nodes.size()))))
+                .orElseGet(() -> ProbeResult.satisfied(MessageKey.NODES_NOT_LISTED.of(
+                        spec.nodes().stream().map(NodeSpec::name).toList())));
     }
 
     @Override

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.removal;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -24,16 +26,17 @@ final class ClearLocalStateStep implements Step {
 
     @Override
     public StepInfo info() {
-        return StepInfos.onCluster(RemovalStepIds.LOCAL_STATE, "finish", RetryPolicy.immediate("desktop"), edges);
+        return StepInfos.onCluster(
+                RemovalStepIds.LOCAL_STATE, "finish", RetryPolicy.immediate(MessageKey.LOCAL_FILES.of()), edges);
     }
 
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException {
         List<String> remaining = localState.remaining();
         return remaining.isEmpty()
-                ? ProbeResult.satisfied("desktop: none")
+                ? ProbeResult.satisfied(MessageKey.NO_LOCAL_FILES.of())
                 : new ProbeResult.Needed(
-                        String.join(", ", remaining),
+                        Message.verbatim(String.join(", ", remaining)),
                         remaining.stream()
                                 .map(each -> new PlannedChange(PlannedChange.Verb.REMOVE, each, "desktop"))
                                 .toList());

@@ -5,6 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -73,28 +75,31 @@ final class DeleteNodeStep implements Step {
         Optional<KubernetesNode> existing = members.findTarget();
         if (existing.isPresent()) {
             return new ProbeResult.Needed(
-                    NodeObjects.node(departing) + " Ready="
+                    Message.verbatim(NodeObjects.node(departing) + " Ready="
                             + existing.get().conditions().getOrDefault("Ready", "-") + " EtcdIsVoter="
-                            + existing.get().conditions().getOrDefault("EtcdIsVoter", "-"),
+                            + existing.get().conditions().getOrDefault("EtcdIsVoter", "-")),
                     plannedChanges());
         }
         if (ApiFailover.call(remaining, ports, context, api -> api.objects().get(NodeObjects.password(departing)))
                 .isPresent()) {
             return ProbeResult.needed(
-                    NodeObjects.password(departing).toString(),
+                    Message.verbatim(NodeObjects.password(departing).toString()),
                     new PlannedChange(
                             PlannedChange.Verb.REMOVE,
                             NodeObjects.password(departing).toString(),
                             "cluster"));
         }
-        return ProbeResult.satisfied(NodeObjects.node(departing) + " absent, " + members.remainingHealthyVoters()
-                + " of " + members.quorumAfterRemoval().servers() + " voters");
+        return ProbeResult.satisfied(Message.list(
+                MessageKey.NOT_FOUND.of(NodeObjects.node(departing)),
+                MessageKey.ETCD_MEMBERS_HEALTHY.of(
+                        members.remainingHealthyVoters(),
+                        members.quorumAfterRemoval().servers())));
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         for (ObjectRef each : List.of(NodeObjects.node(departing), NodeObjects.password(departing))) {
-            context.log("delete " + each);
+            context.log(MessageKey.DELETING.of(each));
             ApiFailover.call(remaining, ports, context, api -> {
                 api.objects().delete(each);
                 return each;

@@ -5,6 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
@@ -51,7 +53,7 @@ final class DrainNodeStep implements Step {
                 RemovalStepIds.COMPONENT,
                 departing,
                 new RetryPolicy(
-                        "Pod spec.nodeName=" + departing.name(),
+                        Message.verbatim("Pod spec.nodeName=" + departing.name()),
                         Duration.ofSeconds(2),
                         Duration.ofSeconds(30),
                         Duration.ofMinutes(10),
@@ -71,7 +73,7 @@ final class DrainNodeStep implements Step {
         Optional<LiveObject> node =
                 ApiFailover.call(remaining, ports, context, api -> api.objects().get(NodeObjects.node(departing)));
         if (node.isEmpty()) {
-            return ProbeResult.satisfied(NodeObjects.node(departing) + " absent");
+            return ProbeResult.satisfied(MessageKey.NOT_FOUND.of(NodeObjects.node(departing)));
         }
         boolean cordoned = isCordoned(node.get());
         EvictablePods pods = pods(context);
@@ -80,8 +82,10 @@ final class DrainNodeStep implements Step {
                 .filter(LiveObject.Condition::isTrue)
                 .isPresent();
         if (cordoned && (pods.pods().isEmpty() || !alive)) {
-            return ProbeResult.satisfied(NodeObjects.node(departing) + " unschedulable, "
-                    + pods.pods().size() + " pods" + (alive ? "" : ", not Ready"));
+            return ProbeResult.satisfied(Message.list(
+                    MessageKey.NODE_CORDONED.of(
+                            NodeObjects.node(departing), pods.pods().size()),
+                    alive ? "" : "NotReady"));
         }
         List<PlannedChange> changes = new ArrayList<>(cordoned ? List.of() : plannedChanges());
         if (alive) {
@@ -89,13 +93,15 @@ final class DrainNodeStep implements Step {
                     .forEach(pod -> changes.add(
                             new PlannedChange(PlannedChange.Verb.REMOVE, pod.toString(), departing.name())));
             pods.permanentLosses()
-                    .forEach(lost -> changes.add(
-                            new PlannedChange(PlannedChange.Verb.REMOVE, "for good: " + lost, departing.name())));
+                    .forEach(lost -> changes.add(new PlannedChange(
+                            PlannedChange.Verb.REMOVE, MessageKey.PERMANENT_LOSS.of(lost), departing.name())));
         }
         ApiFailover.call(remaining, ports, context, api -> NodeVolumes.of(departing.name(), api.objects()))
                 .forEach(volume -> changes.add(new PlannedChange(
-                        PlannedChange.Verb.REMOVE, "for good: PersistentVolume " + volume.title(), departing.name())));
-        return new ProbeResult.Needed(pods.pods().size() + " pods: " + pods, changes);
+                        PlannedChange.Verb.REMOVE,
+                        MessageKey.PERMANENT_LOSS.of("PersistentVolume " + volume.title()),
+                        departing.name())));
+        return new ProbeResult.Needed(MessageKey.PODS_TO_EVICT.of(pods.pods().size(), pods.summary()), changes);
     }
 
     private static boolean isCordoned(LiveObject node) {
@@ -125,7 +131,8 @@ final class DrainNodeStep implements Step {
             }
             context.reportProgress(
                     (double) attempt / MAX_ATTEMPTS,
-                    blocked.problem().args() + " " + blocked.problem().detail());
+                    Message.verbatim(
+                            blocked.problem().args() + " " + blocked.problem().detail()));
             context.sleep(RETRY_INTERVAL);
         }
         if (blocked != null) {
@@ -145,7 +152,7 @@ final class DrainNodeStep implements Step {
                 api.objects().evict(pod);
                 return pod;
             });
-            context.log("evict " + pod);
+            context.log(MessageKey.EVICTING.of(pod));
             return null;
         } catch (ProblemException e) {
             if (e.problem().code() != ProblemCode.EVICTION_BLOCKED) {

@@ -4,6 +4,8 @@ package dev.hearth.provision.removal;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -73,8 +75,8 @@ final class InspectDepartingNodeStep implements Step {
                             StepOutputs.of(OutputKeys.facts(departing.name()), facts),
                             ports.shell(departing)
                                     .k3sVersion()
-                                    .map(version -> "k3s " + version)
-                                    .orElse("k3s absent"));
+                                    .map(version -> Message.verbatim("k3s " + version))
+                                    .orElse(MessageKey.NOT_FOUND.of("k3s")));
         } catch (ProblemException e) {
             if (!UNREACHABLE_CODES.contains(e.problem().code())) {
                 throw e;
@@ -84,10 +86,10 @@ final class InspectDepartingNodeStep implements Step {
     }
 
     private ProbeResult probeUnreachable(ClusterMembers members, Problem failure) {
-        String ready = members.findTarget()
-                .map(node -> "Ready=" + node.conditions().getOrDefault("Ready", "-"))
-                .orElse("Node absent");
-        String evidence = failure.code().id() + ", " + ready;
+        Message ready = members.findTarget()
+                .map(node -> Message.verbatim("Ready=" + node.conditions().getOrDefault("Ready", "-")))
+                .orElse(MessageKey.NOT_FOUND.of("Node " + departing.name()));
+        Message evidence = Message.list(failure.code().id(), ready);
         if (members.findTarget().filter(KubernetesNode::isReady).isEmpty()) {
             return ProbeResult.satisfied(evidence);
         }

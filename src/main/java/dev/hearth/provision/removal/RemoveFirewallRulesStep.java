@@ -3,6 +3,8 @@ package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -70,16 +72,17 @@ final class RemoveFirewallRulesStep implements Step {
                 .map(nodeRules -> nodeRules.node().name())
                 .collect(Collectors.joining(", "));
         return changes.isEmpty()
-                ? ProbeResult.satisfied("rules of Hearth for " + departing.address() + ": none"
-                        + (unreachable.isEmpty() ? "" : ", not asked: " + unreachable))
-                : new ProbeResult.Needed(changes.size() + " rules for " + departing.address(), changes);
+                ? ProbeResult.satisfied(Message.list(
+                        MessageKey.NO_FIREWALL_RULES.of(departing.address()),
+                        unreachable.isEmpty() ? Message.EMPTY : MessageKey.NOT_CHECKED.of(unreachable)))
+                : new ProbeResult.Needed(MessageKey.FIREWALL_RULES.of(changes.size(), departing.address()), changes);
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException, InterruptedException {
         for (NodeRules nodeRules : collectRules()) {
             for (RemediationStatus.Action action : nodeRules.actions()) {
-                context.log(nodeRules.node().name() + ": " + action.description());
+                context.log(Message.verbatim(nodeRules.node().name() + ": " + action.description()));
                 ports.shell(nodeRules.node()).runChecked(action.command());
             }
         }

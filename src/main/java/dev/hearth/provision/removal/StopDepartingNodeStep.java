@@ -4,6 +4,8 @@ package dev.hearth.provision.removal;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -57,15 +59,15 @@ final class StopDepartingNodeStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         if (context.find(OutputKeys.facts(departing.name())).isEmpty()) {
-            return ProbeResult.satisfied(departing.name() + " not reachable");
+            return ProbeResult.satisfied(MessageKey.UNREACHABLE.of(departing.name()));
         }
         SystemdUnitState state = ports.shell(departing).unitState(unitName());
         boolean stopNow = canStopNow(context);
         if (!state.enabled() && (!stopNow || !state.isStarted())) {
-            return ProbeResult.satisfied(
-                    unitName() + " " + state + (stopNow ? "" : ", etcd needs it until the Node is gone"));
+            return ProbeResult.satisfied(Message.list(
+                    Message.words(unitName(), state), stopNow ? Message.EMPTY : MessageKey.NEEDED_FOR_QUORUM.of()));
         }
-        return new ProbeResult.Needed(unitName() + " " + state, plannedChanges());
+        return new ProbeResult.Needed(Message.verbatim(unitName() + " " + state), plannedChanges());
     }
 
     @Override

@@ -3,7 +3,9 @@ package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
-import dev.hearth.domain.cluster.UnreachableNodeEvidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -48,7 +50,7 @@ final class UninstallK3sStep implements Step {
                 RemovalStepIds.uninstall(node),
                 RemovalStepIds.COMPONENT,
                 node,
-                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(15), "leftovers"),
+                RetryPolicy.pollUntil(Duration.ofMinutes(1), Duration.ofSeconds(15), MessageKey.K3S_LEFTOVERS.of()),
                 edges.toArray(Edge[]::new));
     }
 
@@ -60,20 +62,21 @@ final class UninstallK3sStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         if (context.find(OutputKeys.facts(node.name())).isEmpty()) {
-            return ProbeResult.satisfied(UnreachableNodeEvidence.format(node.name()));
+            return ProbeResult.satisfied(
+                    MessageKey.K3S_STILL_INSTALLED.of(node.name()), new StepFact.K3sLeftInstalled(node.name()));
         }
         List<String> leftovers =
                 ports.shell(node).listLeftovers(spec.addresses().vip());
         if (leftovers.isEmpty()) {
-            return ProbeResult.satisfied("files, interfaces, addresses, chains, mounts: none of k3s");
+            return ProbeResult.satisfied(MessageKey.NO_K3S_LEFTOVERS.of());
         }
         String summary = String.join(", ", leftovers);
         return context.wasApplied()
                 ? new ProbeResult.Stalled(
-                        summary,
+                        Message.verbatim(summary),
                         Problem.blocking(ProblemCode.NODE_LEFTOVERS, Map.of("node", node.name(), "found", summary)))
                 : new ProbeResult.Needed(
-                        leftovers.size() + " left",
+                        MessageKey.K3S_LEFTOVER_COUNT.of(leftovers.size()),
                         leftovers.stream()
                                 .map(each -> new PlannedChange(PlannedChange.Verb.REMOVE, each, node.name()))
                                 .toList());

@@ -2,6 +2,7 @@
 package dev.hearth.provision.removal;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -48,14 +49,15 @@ final class UpdatePlanFileStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException {
         return inventory.containsNode(departing.name())
-                ? new ProbeResult.Needed(departing.name() + " in " + inventory.location(), plannedChanges())
-                : ProbeResult.satisfied(inventory.location() + " without " + departing.name());
+                ? new ProbeResult.Needed(
+                        MessageKey.LISTED_IN.of(departing.name(), inventory.location()), plannedChanges())
+                : ProbeResult.satisfied(MessageKey.NOT_LISTED_IN.of(departing.name(), inventory.location()));
     }
 
     @Override
     public void apply(StepContext context) throws ProblemException {
         if (!inventory.removeNode(departing.name())) {
-            context.log(inventory.location() + " was written anew; comments in it are lost");
+            context.log(MessageKey.COMMENTS_LOST.of(inventory.location()));
         }
     }
 }

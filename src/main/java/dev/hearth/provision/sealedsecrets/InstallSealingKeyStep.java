@@ -6,6 +6,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.RecoverySpec;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -96,35 +98,43 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
                         Problem.blocking(ProblemCode.SEALING_KEY_LOST, Map.of("path", recovery.file())));
             }
             return ProbeResult.needed(
-                    kit.isPresent() ? "0 keys; " + kit.get().sealingKeys().size() + " in the kit" : "0 keys", change());
+                    Message.list(
+                            MessageKey.NO_SEALING_KEYS.of(),
+                            kit.isPresent()
+                                    ? MessageKey.KEYS_IN_KIT.of(
+                                            kit.get().sealingKeys().size())
+                                    : Message.EMPTY),
+                    change());
         }
         int missingCount = findMissingKeys(context, clusterKeys).size();
         if (missingCount > 0) {
-            return ProbeResult.needed(missingCount + " keys of the kit absent", change());
+            return ProbeResult.needed(MessageKey.KIT_KEYS_MISSING.of(missingCount), change());
         }
         if (isNewKeyPending(clusterKeys)) {
             // A key that cannot be written to a kit would be lost with the cluster.
             OpenedRecoveryKit.requirePassphrase(
                     Path.of(recovery.file()), SecretRef.recoveryPassphrase(), storage.secrets());
             openOwnKit(context);
-            return ProbeResult.needed("another key is asked for", change());
+            return ProbeResult.needed(MessageKey.NEW_KEY_REQUESTED.of(), change());
         }
         List<LiveObject> pods = controllerPods(api);
         if (pods.stream().anyMatch(pod -> startedBeforeKey(pod, secrets))) {
             return ProbeResult.needed(
-                    "keys came after the controller's start",
+                    MessageKey.KEYS_NOT_LOADED.of(),
                     new PlannedChange(
                             PlannedChange.Verb.RESTART, SealedSecretsManifests.CONTROLLER.toString(), "cluster"));
         }
         if (context.wasApplied() && !pods.isEmpty() && pods.stream().noneMatch(InstallSealingKeyStep::isRunning)) {
             return ApplyManifestsStep.checkRollout(api, SealedSecretsManifests.CONTROLLER)
-                    .orElseGet(() -> ProbeResult.needed(SealedSecretsManifests.CONTROLLER + " starts"));
+                    .orElseGet(() -> ProbeResult.needed(MessageKey.STARTING.of(SealedSecretsManifests.CONTROLLER)));
         }
         SealingKeyRing keys = new SealingKeyRing(clusterKeys);
         return new ProbeResult.Satisfied(
                 StepOutputs.of(PlatformOutputKeys.SEALING_KEYS, keys),
-                clusterKeys.size() + " keys, newest " + keys.newest() + ", until "
-                        + keys.newest().certificate().notAfter());
+                MessageKey.SEALING_KEYS.of(
+                        clusterKeys.size(),
+                        keys.newest().certificate().fingerprint(),
+                        keys.newest().certificate().notAfter()));
     }
 
     @Override
@@ -152,16 +162,16 @@ final class InstallSealingKeyStep implements Step, ScriptExportable {
         List<KubernetesManifest> missing = new ArrayList<>();
         missingKeys.forEach((secretRef, key) -> missing.add(SealedSecretsManifests.restoredKeySecret(secretRef, key)));
         if (isNewKeyPending(clusterKeys) || (clusterKeys.isEmpty() && kit.isEmpty())) {
-            context.log("generate RSA " + storage.keyBits());
+            context.log(MessageKey.GENERATING_KEY.of(storage.keyBits()));
             missing.add(SealedSecretsManifests.key(generateKey(clusterKeys)));
         }
         for (KubernetesManifest manifest : missing) {
-            context.log("apply " + manifest.ref());
+            context.log(MessageKey.APPLYING.of(manifest.ref()));
             api.apply(manifest);
         }
         for (LiveObject pod : pods) {
             if (!missing.isEmpty() || startedBeforeKey(pod, secrets)) {
-                context.log("delete " + pod.ref());
+                context.log(MessageKey.DELETING.of(pod.ref()));
                 api.objects().delete(pod.ref());
             }
         }

@@ -4,6 +4,8 @@ package dev.hearth.provision.sealedsecrets;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
@@ -33,18 +35,19 @@ public final class SecretSealing {
      * Returns the controller's status while it has not finished, or empty once the Secret exists with the desired
      * value.
      */
-    public static Optional<String> findUnmetCondition(SealedSecretSpec desired, KubernetesApi api)
+    public static Optional<Message> findUnmetCondition(SealedSecretSpec desired, KubernetesApi api)
             throws ProblemException, InterruptedException {
         Optional<LiveObject.Condition> synced =
                 api.objects().get(desired.ref()).flatMap(found -> found.condition("Synced"));
         if (synced.filter(LiveObject.Condition::isTrue).isEmpty()) {
-            return Optional.of(desired.ref() + " "
-                    + synced.map(LiveObject.Condition::toString).orElse("Synced=Unknown"));
+            return Optional.of(Message.words(
+                    desired.ref(), synced.map(LiveObject.Condition::toString).orElse("Synced=Unknown")));
         }
         Optional<LiveObject> secret = api.objects().get(desired.secretRef());
         return secret.filter(desired::matchesSecret).isPresent()
                 ? Optional.empty()
-                : Optional.of(desired.secretRef() + (secret.isPresent() ? " holds something else" : " absent"));
+                : Optional.of((secret.isPresent() ? MessageKey.SECRET_DIFFERS : MessageKey.NOT_FOUND)
+                        .of(desired.secretRef()));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -48,18 +49,18 @@ final class ArchiveEtcdDataStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         if (node.equals(context.require(SnapshotStepIds.SOURCE))) {
-            return ProbeResult.satisfied("has the snapshot");
+            return ProbeResult.satisfied(MessageKey.SNAPSHOT_SOURCE.of());
         }
         return FindSnapshotStep.hasNeverRunK3s(node, context)
                         || RestoreMarker.readFrom(ports.shell(node))
                                 .filter(context.require(SnapshotStepIds.MARKER).cleared()::equals)
                                 .isPresent()
-                ? ProbeResult.satisfied("without old data")
+                ? ProbeResult.satisfied(MessageKey.NO_OLD_ETCD_DATA.of())
                 : new ProbeResult.Needed(
-                        "has its old data",
+                        MessageKey.OLD_ETCD_DATA.of(),
                         List.of(new PlannedChange(
                                 PlannedChange.Verb.CHANGE,
-                                "/var/lib/rancher/k3s/server/db/etcd put aside",
+                                MessageKey.ETCD_DATA_ARCHIVED.of("/var/lib/rancher/k3s/server/db/etcd"),
                                 node.name())));
     }
 

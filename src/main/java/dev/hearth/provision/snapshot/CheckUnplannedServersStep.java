@@ -4,6 +4,7 @@ package dev.hearth.provision.snapshot;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.ProbeResult;
@@ -59,19 +60,20 @@ final class CheckUnplannedServersStep implements Step {
                 .filter(server -> isRestored(server, context))
                 .findFirst();
         if (restored.isPresent()) {
-            return ProbeResult.satisfied("asked before; the Nodes are the snapshot's now, on "
-                    + restored.get().name());
+            return ProbeResult.satisfied(
+                    MessageKey.CHECKED_BEFORE_RESTORE.of(restored.get().name()));
         }
         Optional<List<KubernetesNode>> found = UnplannedNodes.listClusterNodes(spec, ports, context)
                 .map(nodes -> nodes.stream().filter(ClusterMembers::hasEtcdRole).toList());
         if (found.isEmpty()) {
             return context.wasApplied()
-                    ? ProbeResult.satisfied("no server says which others there are")
-                    : ProbeResult.needed("no answer yet");
+                    ? ProbeResult.satisfied(MessageKey.SERVERS_NOT_LISTED.of())
+                    : ProbeResult.needed(MessageKey.NO_RESPONSE.of());
         }
         return UnplannedNodes.findProblem(found.get(), spec.servers())
                 .<ProbeResult>map(ProbeResult.Impossible::new)
-                .orElseGet(() -> ProbeResult.satisfied(found.get().size() + " servers, all in the plan"));
+                .orElseGet(() -> ProbeResult.satisfied(
+                        MessageKey.ALL_SERVERS_PLANNED.of(found.get().size())));
     }
 
     private static boolean isRestored(NodeSpec server, StepContext context) {

@@ -5,6 +5,8 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -62,9 +64,9 @@ final class DeleteUnplannedServersStep implements Step {
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         List<String> names = findUnplanned(context);
         return names.isEmpty()
-                ? ProbeResult.satisfied("none")
+                ? ProbeResult.satisfied(MessageKey.NOTHING_TO_REMOVE.of())
                 : new ProbeResult.Needed(
-                        String.join(", ", names),
+                        Message.verbatim(String.join(", ", names)),
                         names.stream()
                                 .flatMap(DeleteUnplannedServersStep::objectsToDelete)
                                 .map(object ->
@@ -77,7 +79,7 @@ final class DeleteUnplannedServersStep implements Step {
         for (ObjectRef object : findUnplanned(context).stream()
                 .flatMap(DeleteUnplannedServersStep::objectsToDelete)
                 .toList()) {
-            context.log("delete " + object);
+            context.log(MessageKey.DELETING.of(object));
             ApiFailover.call(spec, ports, context, api -> {
                 api.objects().delete(object);
                 return object;

@@ -4,6 +4,7 @@ package dev.hearth.provision.snapshot;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -137,8 +138,8 @@ final class FindSnapshotStep implements Step {
                                 .with(SnapshotStepIds.MARKER, effectiveMarker)
                                 .with(OutputKeys.EXISTING_CLUSTER, new ExistingCluster(server, true))
                                 .with(OutputKeys.MEMBERS_BEFORE, ClusterMembers.absent(withoutK3s)),
-                        name + " on " + server.name()))
-                .orElseGet(() -> ProbeResult.needed(K3sPaths.TOKEN + " absent on " + server.name()));
+                        MessageKey.SNAPSHOT_FOUND.of(name, server.name())))
+                .orElseGet(() -> ProbeResult.needed(MessageKey.NOT_FOUND_ON.of(K3sPaths.TOKEN, server.name())));
     }
 
     /**

@@ -4,6 +4,8 @@ package dev.hearth.provision.snapshot;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeRole;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -60,7 +62,9 @@ final class RejoinNodeStep implements Step {
                 edges,
                 service.locks(),
                 RetryPolicy.pollUntil(
-                        Duration.ofMinutes(8), Duration.ofSeconds(30), "Node " + node.name() + " of " + spec.name()));
+                        Duration.ofMinutes(8),
+                        Duration.ofSeconds(30),
+                        MessageKey.NODE_IN_CLUSTER.of(node.name(), spec.name())));
     }
 
     /**
@@ -69,16 +73,16 @@ final class RejoinNodeStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         if (FindSnapshotStep.hasNeverRunK3s(node, context)) {
-            return ProbeResult.satisfied("without k3s, joins by a repair");
+            return ProbeResult.satisfied(MessageKey.JOINS_BY_REPAIR.of());
         }
-        Optional<String> missing = hasOutdatedConfig(context)
-                ? Optional.of(K3sPaths.CONFIG + " has other addresses")
+        Optional<Message> missing = hasOutdatedConfig(context)
+                ? Optional.of(MessageKey.OLD_ADDRESSES.of(K3sPaths.CONFIG))
                 : service.findUnmetCondition(context);
         return missing.<ProbeResult>map(reason -> ProbeResult.needed(
                         reason,
                         new PlannedChange(PlannedChange.Verb.JOIN, service.unitName() + ".service", node.name())))
-                .orElseGet(() -> ProbeResult.satisfied(
-                        node.role() == NodeRole.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True"));
+                .orElseGet(() -> ProbeResult.satisfied(Message.verbatim(
+                        node.role() == NodeRole.SERVER ? "Ready=True EtcdIsVoter=True" : "Ready=True")));
     }
 
     @Override

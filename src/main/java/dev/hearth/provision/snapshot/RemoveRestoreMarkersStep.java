@@ -3,6 +3,7 @@ package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -50,8 +51,8 @@ final class RemoveRestoreMarkersStep implements Step {
             }
         }
         return changes.isEmpty()
-                ? ProbeResult.satisfied("no marks")
-                : new ProbeResult.Needed(changes.size() + " marks", changes);
+                ? ProbeResult.satisfied(MessageKey.NO_RESTORE_MARKERS.of())
+                : new ProbeResult.Needed(MessageKey.RESTORE_MARKERS.of(changes.size()), changes);
     }
 
     @Override

@@ -4,6 +4,8 @@ package dev.hearth.provision.snapshot;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -51,7 +53,7 @@ final class ResetClusterStep implements Step {
                 SnapshotStepIds.RESET,
                 SnapshotStepIds.COMPONENT,
                 new RetryPolicy(
-                        "k3s server --cluster-reset",
+                        Message.verbatim("k3s server --cluster-reset"),
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(30),
                         Duration.ofMinutes(2),
@@ -65,10 +67,11 @@ final class ResetClusterStep implements Step {
         return RestoreMarker.readFrom(ports.shell(source))
                         .filter(context.require(SnapshotStepIds.MARKER).restored()::equals)
                         .isPresent()
-                ? ProbeResult.satisfied(source.name() + " has " + snapshot)
+                ? ProbeResult.satisfied(MessageKey.SNAPSHOT_RESTORED.of(snapshot, source.name()))
                 : new ProbeResult.Needed(
-                        source.name() + " has its own data",
-                        List.of(new PlannedChange(PlannedChange.Verb.CHANGE, "etcd := " + snapshot, source.name())));
+                        MessageKey.SNAPSHOT_NOT_RESTORED.of(source.name()),
+                        List.of(new PlannedChange(
+                                PlannedChange.Verb.CHANGE, MessageKey.ETCD_FROM_SNAPSHOT.of(snapshot), source.name())));
     }
 
     @Override

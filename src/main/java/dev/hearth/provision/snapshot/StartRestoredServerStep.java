@@ -3,6 +3,8 @@ package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.Edge;
@@ -57,12 +59,14 @@ final class StartRestoredServerStep implements Step {
         Optional<Secret> kubeconfig = shell.readKubeconfig();
         if (!state.isRunning() || !state.enabled() || kubeconfig.isEmpty()) {
             return ProbeResult.needed(
-                    "k3s " + state, new PlannedChange(PlannedChange.Verb.START, "k3s.service", source.name()));
+                    Message.verbatim("k3s " + state),
+                    new PlannedChange(PlannedChange.Verb.START, "k3s.service", source.name()));
         }
         String version =
                 ports.apis().open(source.address().toString(), kubeconfig.get()).version();
         return new ProbeResult.Satisfied(
-                StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig.get()), source.name() + ", readyz " + version);
+                StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig.get()),
+                MessageKey.API_READY.of(source.name(), version));
     }
 
     @Override

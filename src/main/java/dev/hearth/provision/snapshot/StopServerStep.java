@@ -2,6 +2,8 @@
 package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -48,14 +50,15 @@ final class StopServerStep implements Step {
         if (RestoreMarker.readFrom(shell)
                 .filter(List.of(marker.restored(), marker.cleared())::contains)
                 .isPresent()) {
-            return ProbeResult.satisfied("was stopped");
+            return ProbeResult.satisfied(MessageKey.ALREADY_STOPPED.of());
         }
         SystemdUnitState state = shell.unitState(K3sPaths.SERVER_UNIT);
         return state.isStarted() || state.enabled()
                 ? new ProbeResult.Needed(
-                        "k3s " + state,
-                        List.of(new PlannedChange(PlannedChange.Verb.CHANGE, "k3s.service stopped", node.name())))
-                : ProbeResult.satisfied("k3s " + state);
+                        Message.verbatim("k3s " + state),
+                        List.of(new PlannedChange(
+                                PlannedChange.Verb.CHANGE, MessageKey.UNIT_STOPPED.of("k3s.service"), node.name())))
+                : ProbeResult.satisfied(Message.verbatim("k3s " + state));
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.hearth.provision.snapshot;
 
 import dev.hearth.domain.cluster.EtcdSnapshot;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -60,9 +62,9 @@ public final class TakeSnapshotStep implements Step {
                 .filter(found -> found.name().startsWith(name + "-"))
                 .findFirst();
         return existing.map(found ->
-                        ProbeResult.satisfied(found.name() + " on " + found.node() + ", " + found.bytes() + " bytes"))
+                        ProbeResult.satisfied(MessageKey.SNAPSHOT_SAVED.of(found.name(), found.node(), found.bytes())))
                 .orElseGet(() -> ProbeResult.needed(
-                        "no " + name,
+                        MessageKey.NOT_FOUND.of(name),
                         new PlannedChange(PlannedChange.Verb.CREATE, K3sPaths.SNAPSHOTS + "/" + name, server.name())));
     }
 
@@ -72,6 +74,7 @@ public final class TakeSnapshotStep implements Step {
                 .runChecked(EtcdSnapshotCommands.save(name))
                 .stdout()
                 .lines()
+                .map(Message::verbatim)
                 .forEach(context::log);
     }
 }

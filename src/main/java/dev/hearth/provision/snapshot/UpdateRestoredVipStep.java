@@ -4,10 +4,10 @@ package dev.hearth.provision.snapshot;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
-import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.engine.plan.Step;
@@ -20,6 +20,7 @@ import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.k3s.config.EtcdTiming;
 import dev.hearth.provision.kubevip.LiveKubeVip;
+import dev.hearth.provision.step.ObjectChanges;
 import dev.hearth.provision.step.StepInfos;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,9 @@ final class UpdateRestoredVipStep implements Step {
                         .pingApi(spec.addresses().vip(), TIMEOUT)
                         .filter(LocalNetwork.ApiPingResult::pong)
                         .isEmpty();
-        return unreachable ? ProbeResult.needed(spec.addresses().vip() + " silent") : result;
+        return unreachable
+                ? ProbeResult.needed(MessageKey.UNREACHABLE.of(spec.addresses().vip()))
+                : result;
     }
 
     private ProbeResult probeKubeVip(StepContext context) throws ProblemException, InterruptedException {
@@ -72,11 +75,14 @@ final class UpdateRestoredVipStep implements Step {
                     && kubeVip.filter(found -> hasOtherVip(found, "spec", "template", "spec", "containers"))
                             .isEmpty()) {
                 return ProbeResult.satisfied(
-                        spec.addresses().vip() + (kubeVip.isPresent() ? " as planned" : ", no kube-vip"));
+                        kubeVip.isPresent()
+                                ? MessageKey.UP_TO_DATE.of(
+                                        "VIP " + spec.addresses().vip())
+                                : MessageKey.KUBE_VIP_NOT_INSTALLED.of());
             }
             return ProbeResult.needed(
-                    "kube-vip has another address than " + spec.addresses().vip(),
-                    new PlannedChange(PlannedChange.Verb.CHANGE, LiveKubeVip.DAEMON_SET.toString(), "cluster"));
+                    MessageKey.VIP_DIFFERS.of(spec.addresses().vip()),
+                    ObjectChanges.update(LiveKubeVip.DAEMON_SET, "cluster"));
         });
     }
 
@@ -88,7 +94,7 @@ final class UpdateRestoredVipStep implements Step {
                 api.apply(manifest);
             }
             for (LiveObject pod : stalePods(api, context)) {
-                context.log("delete " + pod.ref());
+                context.log(MessageKey.DELETING.of(pod.ref()));
                 api.objects().delete(pod.ref());
             }
             return daemonSet;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.step;
 
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.TransferListener;
@@ -13,14 +15,23 @@ public final class TransferReports {
     public static TransferListener progress(StepContext context) {
         return (bytes, total) -> context.reportProgress(
                 total > 0 ? (double) bytes / total : 0,
-                total > 0 ? megabytes(bytes) + " of " + megabytes(total) + " MB" : megabytes(bytes) + " MB");
+                total > 0
+                        ? MessageKey.MEGABYTES_TRANSFERRED.of(megabytes(bytes), megabytes(total))
+                        : Message.verbatim(megabytes(bytes) + " MB"));
     }
 
-    public static String evidence(ArtifactRepository.CachedFile file) {
-        return "sha256 " + file.sha256().substring(0, 12) + " "
-                + file.checksumSource().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ", "
-                + megabytes(file.size())
-                + " MB";
+    public static Message evidence(ArtifactRepository.CachedFile file) {
+        return Message.list(
+                Message.words("sha256", file.sha256().substring(0, 12), describe(file.checksumSource())),
+                megabytes(file.size()) + " MB");
+    }
+
+    public static Message describe(ArtifactRepository.ChecksumSource source) {
+        return switch (source) {
+            case PINNED -> MessageKey.CHECKSUM_PINNED.of();
+            case PUBLISHED -> MessageKey.CHECKSUM_PUBLISHED.of();
+            case FIRST_SEEN -> MessageKey.CHECKSUM_FIRST_SEEN.of();
+        };
     }
 
     private static String megabytes(long bytes) {

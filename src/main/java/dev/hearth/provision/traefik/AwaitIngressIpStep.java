@@ -2,6 +2,8 @@
 package dev.hearth.provision.traefik;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.ProbeResult;
@@ -17,7 +19,6 @@ import dev.hearth.provision.export.ScriptSection;
 import dev.hearth.provision.step.Parallel;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -50,19 +51,27 @@ final class AwaitIngressIpStep implements Step, ScriptExportable {
                         .toList())
                 .orElse(List.of());
         if (!assigned.equals(List.of(planned.toString()))) {
-            return ProbeResult.needed(TraefikManifests.SERVICE + " address "
-                    + (assigned.isEmpty() ? "pending" : String.join(", ", assigned)) + lastWarning(objects));
+            return ProbeResult.needed(Message.join(
+                    ": ",
+                    assigned.isEmpty()
+                            ? MessageKey.LOAD_BALANCER_IP_PENDING.of(TraefikManifests.SERVICE)
+                            : MessageKey.LOAD_BALANCER_IP_DIFFERS.of(TraefikManifests.SERVICE, assigned),
+                    lastWarning(objects)));
         }
         LocalNetwork.TcpProbeResult reach = ports.network().probeTcp(planned, 443, Duration.ofSeconds(2));
         if (reach.state() != LocalNetwork.TcpProbeResult.State.OPEN) {
-            return ProbeResult.needed(planned + ":443 " + reach.state().name().toLowerCase(Locale.ROOT));
+            return ProbeResult.needed(Message.words(
+                    planned + ":443",
+                    reach.state() == LocalNetwork.TcpProbeResult.State.REFUSED
+                            ? MessageKey.CONNECTION_REFUSED.of()
+                            : MessageKey.NO_RESPONSE.of()));
         }
         Optional<String> responder = findArpResponder(planned);
         if (responder.isEmpty() && spec.nodes().size() > 1) {
-            return ProbeResult.needed("nobody answers ARP for " + planned);
+            return ProbeResult.needed(MessageKey.NO_ARP_REPLY.of(planned));
         }
         return ProbeResult.satisfied(
-                planned + ":443 open" + responder.map(mac -> ", ARP " + mac).orElse(""));
+                Message.list(MessageKey.PORT_OPEN.of(planned + ":443"), responder.map(mac -> "ARP " + mac)));
     }
 
     @Override
@@ -99,7 +108,6 @@ final class AwaitIngressIpStep implements Step, ScriptExportable {
                         && event.text("type").filter("Warning"::equals).isPresent())
                 .map(event -> event.text("message").orElse(""))
                 .reduce((first, last) -> last)
-                .map(message -> ": " + message)
                 .orElse("");
     }
 }

@@ -3,6 +3,8 @@ package dev.hearth.provision.traefik;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.ProblemException;
@@ -48,35 +50,39 @@ final class VerifyHttpsStep implements Step {
         KubernetesObjects objects = ports.openApiAtVip(spec, context).objects();
         Optional<String> issued = objects.get(TraefikManifests.CERTIFICATE).flatMap(VerifyHttpsStep::certificateChain);
         if (issued.isEmpty()) {
-            return ProbeResult.needed(TraefikManifests.CERTIFICATE + " absent");
+            return ProbeResult.needed(MessageKey.NOT_FOUND.of(TraefikManifests.CERTIFICATE));
         }
         Optional<LocalNetwork.HttpResult> httpResponse =
                 ports.network().httpGet(new LocalNetwork.HttpTarget(address, host, false, "/"), TIMEOUT);
         if (httpResponse
                 .filter(response -> response.status() == 301 || response.status() == 308)
                 .isEmpty()) {
-            return ProbeResult.needed("http://" + host + "/ "
-                    + httpResponse
-                            .map(response -> String.valueOf(response.status()))
-                            .orElse("silent"));
+            return ProbeResult.needed(Message.words(
+                    "http://" + host + "/",
+                    httpResponse
+                            .map(response -> Message.verbatim(response.status()))
+                            .orElse(MessageKey.NO_RESPONSE.of())));
         }
         Optional<LocalNetwork.HttpResult> response =
                 ports.network().httpGet(new LocalNetwork.HttpTarget(address, host, true, "/"), TIMEOUT);
         Optional<LocalNetwork.ServerCertificate> presented = response.flatMap(LocalNetwork.HttpResult::certificate);
         if (response.isEmpty() || presented.isEmpty()) {
-            return ProbeResult.needed("https://" + host + "/ silent");
+            return ProbeResult.needed(Message.words("https://" + host + "/", MessageKey.NO_RESPONSE.of()));
         }
         if (!issued.get().contains(presented.get().base64())) {
-            return ProbeResult.needed("certificate of " + presented.get().issuer() + " for "
-                    + presented.get().dnsNames());
+            return ProbeResult.needed(MessageKey.UNEXPECTED_CERTIFICATE.of(
+                    presented.get().issuer(), presented.get().dnsNames()));
         }
         if (!response.get().headers().containsKey("x-content-type-options")) {
-            return ProbeResult.needed("https://" + host + "/ " + response.get().status() + " without security headers");
+            return ProbeResult.needed(Message.words(
+                    "https://" + host + "/",
+                    MessageKey.SECURITY_HEADERS_MISSING.of(response.get().status())));
         }
-        return ProbeResult.satisfied(platform.wildcard() + " by "
-                + presented.get().issuer() + " until "
-                + presented.get().notAfter().toString().substring(0, 10) + ", http to https "
-                + httpResponse.get().status() + ", page " + response.get().status());
+        return ProbeResult.satisfied(Message.list(
+                MessageKey.ISSUED_BY.of(platform.wildcard(), presented.get().issuer()),
+                MessageKey.VALID_UNTIL.of(presented.get().notAfter().toString().substring(0, 10)),
+                MessageKey.HTTPS_VERIFIED.of(
+                        httpResponse.get().status(), response.get().status())));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hearth.provision.upgrade;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.EtcdSnapshot;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -58,14 +59,14 @@ final class TakePreUpgradeSnapshotStep implements Step {
                 .filter(node -> !node.kubeletVersion().equals(version))
                 .count();
         if (outdatedNodes == 0 && !upgradesComponents) {
-            return ProbeResult.satisfied("all nodes " + version);
+            return ProbeResult.satisfied(MessageKey.ALL_NODES_UPGRADED.of(version));
         }
         ProbeResult found = delegate.probe(context);
         boolean inProgress = outdatedNodes > 0 && outdatedNodes < spec.nodes().size();
         if (!(found instanceof ProbeResult.Satisfied) || inProgress || hasRecentSnapshot(context)) {
             return found;
         }
-        return new ProbeResult.Needed("older than an hour", delegate.plannedChanges());
+        return new ProbeResult.Needed(MessageKey.SNAPSHOT_TOO_OLD.of(), delegate.plannedChanges());
     }
 
     private boolean hasRecentSnapshot(StepContext context) throws ProblemException, InterruptedException {

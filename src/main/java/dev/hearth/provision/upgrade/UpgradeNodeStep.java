@@ -4,6 +4,8 @@ package dev.hearth.provision.upgrade;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.PlannedChange;
@@ -63,7 +65,9 @@ final class UpgradeNodeStep implements Step {
                 List.of(Edge.hard(StepIds.DOWNLOAD_K3S, "file"), Edge.hard(previousStep, "one-node")),
                 restart.locks(),
                 RetryPolicy.pollUntil(
-                        Duration.ofMinutes(10), Duration.ofSeconds(40), "kubeletVersion of Node " + node.name()));
+                        Duration.ofMinutes(10),
+                        Duration.ofSeconds(40),
+                        MessageKey.FIELD_OF_NODE.of("kubeletVersion", node.name())));
     }
 
     @Override
@@ -74,20 +78,22 @@ final class UpgradeNodeStep implements Step {
     @Override
     public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
         boolean uploaded = hasNewBinary(ports.shell(node), context);
-        String running = runningVersion(context).orElse("absent");
-        if (!uploaded || !running.equals(version)) {
+        Optional<String> running = runningVersion(context);
+        if (!uploaded || !running.equals(Optional.of(version))) {
             restart.requireSafe(context);
             List<PlannedChange> changes = new ArrayList<>(
                     uploaded
                             ? List.of()
                             : List.of(new PlannedChange(PlannedChange.Verb.UPLOAD, K3sPaths.BINARY, node.name())));
             changes.add(restart.change());
-            return new ProbeResult.Needed("runs " + running, changes);
+            return new ProbeResult.Needed(
+                    running.map(MessageKey.RUNNING_VERSION::of).orElse(MessageKey.NOT_FOUND.of("Node " + node.name())),
+                    changes);
         }
         // Check this even if an earlier run upgraded the node. The next node must wait until this one is back.
-        Optional<String> missing = restart.findUnmetCondition(context);
+        Optional<Message> missing = restart.findUnmetCondition(context);
         return missing.<ProbeResult>map(reason -> ProbeResult.needed(reason, restart.change()))
-                .orElseGet(() -> ProbeResult.satisfied("runs " + version));
+                .orElseGet(() -> ProbeResult.satisfied(MessageKey.RUNNING_VERSION.of(version)));
     }
 
     /** The upload ends with a rename, so the file is always either the old binary or the new one. */

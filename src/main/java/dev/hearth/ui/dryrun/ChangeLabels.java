@@ -2,7 +2,6 @@
 package dev.hearth.ui.dryrun;
 
 import dev.hearth.engine.plan.PlannedChange;
-import dev.hearth.i18n.EvidenceText;
 import dev.hearth.i18n.Texts;
 import java.util.Locale;
 
@@ -30,6 +29,6 @@ public record ChangeLabels(Texts texts) {
     }
 
     public String subject(PlannedChange change) {
-        return EvidenceText.of(change.subject(), texts);
+        return texts.get(change.subject());
     }
 }

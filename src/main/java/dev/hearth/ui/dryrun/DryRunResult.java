@@ -2,6 +2,7 @@
 package dev.hearth.ui.dryrun;
 
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
@@ -30,7 +31,7 @@ import java.util.TreeMap;
  */
 public record DryRunResult(
         int probedCount,
-        Map<StepId, String> satisfied,
+        Map<StepId, Evidence> satisfied,
         SortedMap<Integer, List<PlannedChange>> changesByStep,
         Map<String, Map<String, List<PlannedChange>>> changes,
         Map<StepId, Problem> failed) {
@@ -53,7 +54,7 @@ public record DryRunResult(
     public DryRunResult with(RunEvent event, PreparedPlan prepared) {
         return switch (event) {
             case RunEvent.StepSatisfied satisfiedEvent -> {
-                Map<StepId, String> all = new LinkedHashMap<>(satisfied);
+                Map<StepId, Evidence> all = new LinkedHashMap<>(satisfied);
                 all.put(satisfiedEvent.step(), satisfiedEvent.evidence());
                 yield new DryRunResult(probedCount + 1, Map.copyOf(all), changesByStep, changes, this.failed);
             }
@@ -87,7 +88,7 @@ public record DryRunResult(
     }
 
     /** Returns the evidence of a satisfied step, or empty if the step has not been probed or has work to do. */
-    public Optional<String> evidence(String step) {
+    public Optional<Evidence> evidence(String step) {
         return Optional.ofNullable(satisfied.get(StepId.of(step)));
     }
 
@@ -167,7 +168,7 @@ public record DryRunResult(
                 .flatMap(byComponent -> byComponent.values().stream())
                 .flatMap(List::stream)
                 .filter(change -> change.verb() == PlannedChange.Verb.DOWNLOAD)
-                .map(PlannedChange::subject)
+                .map(change -> change.subject().english())
                 .toList();
     }
 

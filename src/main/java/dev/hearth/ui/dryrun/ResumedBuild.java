@@ -3,6 +3,8 @@ package dev.hearth.ui.dryrun;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.Optional;
  *     was not interrupted
  * @param lastDryRun the result of the last complete dry run
  */
-public record ResumedBuild(Map<StepId, String> satisfiedBefore, Optional<DryRunResult> lastDryRun) {
+public record ResumedBuild(Map<StepId, Evidence> satisfiedBefore, Optional<DryRunResult> lastDryRun) {
     public static final ResumedBuild NONE = new ResumedBuild(Map.of(), Optional.empty());
 
     public ResumedBuild withDryRun(Optional<DryRunResult> dryRun) {
@@ -37,8 +39,9 @@ public record ResumedBuild(Map<StepId, String> satisfiedBefore, Optional<DryRunR
                         DryRunResult.isInstallStarted(result.satisfied().keySet(), node.name()))
                 .isPresent();
         boolean sameDestination = satisfiedBefore
-                .getOrDefault(connectStep, "")
-                .endsWith(" " + node.access().destination());
+                .getOrDefault(connectStep, Evidence.NONE)
+                .facts()
+                .contains(new StepFact.SshConnection(node.access().destination()));
         boolean wiped = connected && !started && DryRunResult.isInstallStarted(satisfiedBefore.keySet(), node.name());
         return started || (lastDryRun.isPresent() && !connected) || (sameDestination && !wiped);
     }

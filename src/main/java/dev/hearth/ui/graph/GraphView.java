@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.ui.control.CachingVBox;
@@ -58,7 +59,7 @@ public final class GraphView extends StackPane {
     private final String[] stallCauses;
     private final BitSet expanded = new BitSet();
     private final List<StepGroupBox> boxes = new ArrayList<>();
-    private IntFunction<String> evidence = step -> "";
+    private IntFunction<Message> evidence = step -> Message.EMPTY;
     private final List<LinkLine> lines = new ArrayList<>();
     private Result layoutResult;
     private int selected = -1;
@@ -104,7 +105,7 @@ public final class GraphView extends StackPane {
      *
      * @param provider returns by ordinal why a step is complete, or an empty string while it is not
      */
-    public void setEvidence(IntFunction<String> provider) {
+    public void setEvidence(IntFunction<Message> provider) {
         evidence = provider;
     }
 
@@ -307,12 +308,12 @@ public final class GraphView extends StackPane {
     /**
      * Returns the evidence of the source group's last step that has any, since the earlier steps only lead up to it.
      */
-    private Supplier<String> evidence(GroupLink link) {
+    private Supplier<Message> evidence(GroupLink link) {
         return () -> model.groups().get(link.from()).steps().reversed().stream()
                 .map(evidence::apply)
-                .filter(text -> !text.isBlank())
+                .filter(message -> !message.isEmpty())
                 .findFirst()
-                .orElse("");
+                .orElse(Message.EMPTY);
     }
 
     private void updateLine(LinkLine line) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.graph.GraphLayout.Point;
@@ -34,7 +35,7 @@ final class LinkLine extends Parent {
      *
      * @param evidence supplies the evidence that the dependency is satisfied, or an empty string while it is not
      */
-    LinkLine(GroupLink link, List<Point> points, PlanLabels labels, Supplier<String> evidence) {
+    LinkLine(GroupLink link, List<Point> points, PlanLabels labels, Supplier<Message> evidence) {
         this.link = link;
         setId("graph-link-" + link.from() + "-" + link.to());
         stroke = path(points);
@@ -64,7 +65,7 @@ final class LinkLine extends Parent {
                 .get(link.isHard() ? "graph.link.hard" : "graph.link.guidance", java.util.Map.of("why", reason));
         LazyTooltip.install(
                 hitArea,
-                () -> evidence.get().isBlank()
+                () -> evidence.get().isEmpty()
                         ? text
                         : labels.texts()
                                 .get(

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.graph;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.state.StepStatus;
-import dev.hearth.i18n.EvidenceText;
 import dev.hearth.i18n.StepText;
 import dev.hearth.i18n.Texts;
 import java.time.Duration;
@@ -160,8 +160,8 @@ public final class PlanLabels {
      *
      * @param evidence evidence or a reason, as the step reported it
      */
-    public String evidence(String evidence) {
-        return EvidenceText.of(evidence, texts);
+    public String evidence(Message evidence) {
+        return texts.get(evidence);
     }
 
     public String change(PlannedChange change) {

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.steps;
 
-import dev.hearth.domain.cluster.UnreachableNodeEvidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Edge;
@@ -53,7 +54,7 @@ public final class StepDetailFactory {
      *
      * @param evidence returns a step's evidence by ordinal, or an empty string while it is not complete
      */
-    public StepDetail create(StepState state, int ordinal, Instant now, IntFunction<String> evidence) {
+    public StepDetail create(StepState state, int ordinal, Instant now, IntFunction<Message> evidence) {
         StepInfo info = plan.info(ordinal);
         List<Fact> facts = new ArrayList<>();
         add(facts, "wait", activity(info, state, now), false);
@@ -65,7 +66,7 @@ public final class StepDetailFactory {
                         .map(blocker -> labels.stepInLane(plan.info(blocker)))
                         .orElse(""),
                 false);
-        add(facts, "evidence", labels.evidence(state.evidence()), true);
+        add(facts, "evidence", labels.evidence(state.evidence().message()), true);
         add(facts, "why", labels.evidence(state.work().reason()), true);
         add(
                 facts,
@@ -117,7 +118,7 @@ public final class StepDetailFactory {
                 "polled",
                 labels.evidence(state.poll().pollTarget()),
                 "answer",
-                state.poll().status().isBlank()
+                state.poll().status().isEmpty()
                         ? "-"
                         : labels.evidence(state.poll().status()),
                 "elapsed",
@@ -129,7 +130,7 @@ public final class StepDetailFactory {
         if (state.poll().probeCount() > 0 && state.status() != StepStatus.ACTING) {
             return labels.texts().get("run.wait.polling", values);
         }
-        return labels.texts().get(state.progress().note().isBlank() ? "run.wait.working" : "run.wait.progress", values);
+        return labels.texts().get(state.progress().note().isEmpty() ? "run.wait.working" : "run.wait.progress", values);
     }
 
     /** Describes the last running step and the number of other running steps. Empty if none is running. */
@@ -162,8 +163,10 @@ public final class StepDetailFactory {
     /** Returns a warning that a removed node will rejoin by itself if it could not be reached. */
     private String rejoinWarning(RunState run) {
         return IntStream.range(0, plan.size())
-                .mapToObj(ordinal ->
-                        UnreachableNodeEvidence.parseNodeName(run.step(ordinal).evidence()))
+                .mapToObj(ordinal -> run.step(ordinal)
+                        .evidence()
+                        .find(StepFact.K3sLeftInstalled.class)
+                        .map(StepFact.K3sLeftInstalled::node))
                 .flatMap(Optional::stream)
                 .findFirst()
                 .map(node -> ". " + labels.texts().get("removal.returns", Map.of("node", node)))
@@ -222,15 +225,15 @@ public final class StepDetailFactory {
         return labels.change(change);
     }
 
-    private String edge(Edge edge, IntFunction<String> evidence) {
-        String edgeEvidence =
-                plan.ordinal(edge.dependency()).map(evidence::apply).orElse("");
+    private String edge(Edge edge, IntFunction<Message> evidence) {
+        Message edgeEvidence =
+                plan.ordinal(edge.dependency()).map(evidence::apply).orElse(Message.EMPTY);
         String dependency = plan.ordinal(edge.dependency())
                 .map(ordinal -> labels.stepInLane(plan.info(ordinal)))
                 .orElse(edge.dependency().value());
         return labels.texts()
                 .get(
-                        edgeEvidence.isBlank() ? "run.edge" : "run.edge.met",
+                        edgeEvidence.isEmpty() ? "run.edge" : "run.edge.met",
                         Map.of(
                                 "step",
                                 dependency,

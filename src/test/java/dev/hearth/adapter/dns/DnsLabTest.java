@@ -241,7 +241,7 @@ class DnsLabTest {
                 Result result =
                         checkCredentials(account, "slow-" + account.provider().id() + "." + DOMAIN);
                 Duration after = result.servers().getFirst().visibleAfter();
-                assertTrue(after != null && after.toSeconds() >= 10, result::evidence);
+                assertTrue(after != null && after.toSeconds() >= 10, result::propagationTimes);
                 System.out.println(account.provider().id() + " slow " + result.evidence());
             }
         });

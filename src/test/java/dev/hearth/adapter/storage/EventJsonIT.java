@@ -3,6 +3,10 @@ package dev.hearth.adapter.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -11,6 +15,9 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -32,23 +39,52 @@ class EventJsonIT {
             .withRetry(RetryHint.NEVER);
     private static final List<PlannedChange> CHANGES =
             List.of(new PlannedChange(PlannedChange.Verb.UPLOAD, "/usr/local/bin/k3s", "node1"));
+    private static final Message NOT_FOUND = MessageKey.NOT_FOUND.of("k3s");
     static final List<RunEvent> EVENTS = List.of(
             new RunEvent.RunStarted("0123456789abcdef", RunEvent.Mode.DRY_RUN, List.of(STEP, StepId.of("b"))),
             new RunEvent.StepProbing(STEP),
-            new RunEvent.StepSatisfied(STEP, "Ready=True"),
-            new RunEvent.StepWouldAct(STEP, "missing", CHANGES, true),
+            new RunEvent.StepSatisfied(STEP, Evidence.of(Message.verbatim("Ready=True"))),
+            new RunEvent.StepWouldAct(STEP, Message.verbatim("missing"), CHANGES, true),
             new RunEvent.StepUnknown(STEP, "node1/token", CHANGES),
-            new RunEvent.StepActing(STEP, 2, "missing", CHANGES),
-            new RunEvent.StepProgress(STEP, 0.25, "1 of 4 MB"),
-            new RunEvent.StepVerifying(STEP, 3, "https://vip", "refused – Ärger", Duration.ofMillis(1500)),
-            new RunEvent.StepVerifying(STEP, 4, "https://vip", "0/1", Duration.ofMillis(2500), PROBLEM),
-            new RunEvent.StepDone(STEP, "there", Duration.ofNanos(1_234_567_890)),
+            new RunEvent.StepActing(STEP, 2, Message.verbatim("missing"), CHANGES),
+            new RunEvent.StepProgress(STEP, 0.25, Message.verbatim("1 of 4 MB")),
+            new RunEvent.StepVerifying(
+                    STEP,
+                    3,
+                    Message.verbatim("https://vip"),
+                    Message.verbatim("refused – Ärger"),
+                    Duration.ofMillis(1500)),
+            new RunEvent.StepVerifying(
+                    STEP,
+                    4,
+                    Message.verbatim("https://vip"),
+                    Message.verbatim("0/1"),
+                    Duration.ofMillis(2500),
+                    PROBLEM),
+            new RunEvent.StepDone(STEP, Evidence.of(Message.verbatim("there")), Duration.ofNanos(1_234_567_890)),
             new RunEvent.StepFailed(STEP, PROBLEM),
             new RunEvent.StepSkipped(STEP, StepId.of("b")),
             new RunEvent.StepCancelled(STEP),
             new RunEvent.CancelRequested(RunEvent.CancelMode.FINISH_STEPS),
             new RunEvent.RunProblem(PROBLEM),
-            new RunEvent.RunEnded(RunEvent.Outcome.CANCELLED, Duration.ofMinutes(2)));
+            new RunEvent.RunEnded(RunEvent.Outcome.CANCELLED, Duration.ofMinutes(2)),
+            new RunEvent.StepSatisfied(
+                    STEP,
+                    Evidence.of(
+                            Message.list("a", NOT_FOUND),
+                            new StepFact.SshConnection("pi@node1"),
+                            new StepFact.NodeConditions(Map.of("Ready", "True")),
+                            new StepFact.CachedBinaries(List.of("arm64")),
+                            new StepFact.Failover("node1", "node2", "0.9"),
+                            new StepFact.ImageDrift("a.yaml"),
+                            new StepFact.K3sLeftInstalled("node3"))),
+            new RunEvent.StepActing(
+                    STEP,
+                    1,
+                    NOT_FOUND,
+                    List.of(new PlannedChange(PlannedChange.Verb.CHANGE, NOT_FOUND, "cluster", true))),
+            new RunEvent.RunProblem(
+                    Problem.blocking(ProblemCode.STEP_TIMEOUT, Map.of()).withArg("answer", NOT_FOUND)));
     private final EventJson json = new EventJson();
 
     @Test
@@ -72,18 +108,27 @@ class EventJsonIT {
 
     /** Other programs and existing journals depend on this format. */
     @Test
-    void keepsFormatStable() {
+    void matchesGoldenFile() throws IOException {
+        List<String> golden = Files.readAllLines(Path.of("src/test/resources/dev/hearth/adapter/storage/events.jsonl"));
+        assertEquals(EVENTS.size(), golden.size());
+        for (int i = 0; i < golden.size(); i++) {
+            JournalEntry entry = new JournalEntry(i + 1, AT, EVENTS.get(i));
+            assertEquals(golden.get(i), json.toLine(entry));
+            assertEquals(Optional.of(entry), json.parseEntry(golden.get(i)));
+        }
+    }
+
+    @Test
+    void readsUnknownMessageKeyAsEnglishTextAndSkipsUnknownFacts() {
+        Evidence evidence = Evidence.of(NOT_FOUND, new StepFact.ImageDrift("a"), new StepFact.K3sLeftInstalled("b"));
+        String line = json.toLine(new JournalEntry(1, AT, new RunEvent.StepSatisfied(STEP, evidence)))
+                .replace("not-found", "newer-key")
+                .replace("image-drift", "newer-fact");
+
         assertEquals(
-                "{\"seq\":1,\"at\":\"2026-11-22T10:00:00.123456789Z\",\"event\":\"step-done\",\"step\":\"node1/facts\",\"evidence\":\"there\",\"took\":\"PT1.5S\"}",
-                json.toLine(new JournalEntry(1, AT, new RunEvent.StepDone(STEP, "there", Duration.ofMillis(1500)))));
-        assertEquals(
-                "{\"seq\":2,\"at\":\"2026-11-22T10:00:00.123456789Z\",\"event\":\"step-failed\",\"step\":\"node1/facts\",\"problem\":{\"code\":\"disk-full\","
-                        + "\"severity\":\"blocking\",\"field\":\"nodes[0].host\",\"args\":{\"host\":\"node1\",\"path\":\"/var \\\"x\\\"\\n\"},\"detail\":\"ENOSPC\",\"retry\":\"never\"}}",
-                json.toLine(new JournalEntry(2, AT, new RunEvent.StepFailed(STEP, PROBLEM))));
-        assertEquals(
-                "{\"seq\":3,\"at\":\"2026-11-22T10:00:00.123456789Z\",\"event\":\"step-acting\",\"step\":\"node1/facts\",\"attempt\":1,\"why\":\"missing\","
-                        + "\"changes\":[{\"verb\":\"upload\",\"subject\":\"/usr/local/bin/k3s\",\"place\":\"node1\"}]}",
-                json.toLine(new JournalEntry(3, AT, new RunEvent.StepActing(STEP, 1, "missing", CHANGES))));
+                new RunEvent.StepSatisfied(
+                        STEP, Evidence.of(Message.verbatim("k3s not found"), new StepFact.K3sLeftInstalled("b"))),
+                json.parseEntry(line).orElseThrow().event());
     }
 
     @Test
@@ -122,6 +167,7 @@ class EventJsonIT {
                 "17",
                 "\u0000\u0000\u0000",
                 "{\"seq\":\"x\"}",
+                "{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"step-probing\"}",
                 "{\"seq\":1,\"at\":\"yesterday\",\"event\":\"step-probing\",\"step\":\"a\"}",
                 "{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"step-probing\",\"step\":\"Not An Id\"}",
                 "{\"seq\":1,\"at\":\"2026-11-22T10:00:00Z\",\"event\":\"run-ended\",\"outcome\":\"ready\",\"took\":\"long\"}")) {

@@ -8,6 +8,8 @@ import dev.hearth.adapter.storage.FileJournal;
 import dev.hearth.bootstrap.RealAdapters;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
@@ -81,7 +83,10 @@ class DurationHistoryTest {
                     new JournalEntry(
                             1, Instant.EPOCH, new RunEvent.RunStarted("plan", RunEvent.Mode.APPLY, List.of(START))),
                     new JournalEntry(
-                            2, Instant.EPOCH, new RunEvent.StepDone(START, "active", Duration.ofSeconds(seconds)))));
+                            2,
+                            Instant.EPOCH,
+                            new RunEvent.StepDone(
+                                    START, Evidence.of(Message.verbatim("active")), Duration.ofSeconds(seconds)))));
         }
         if (built) {
             adapters.clusters().markBuilt(cluster, UiSamples.NOW);

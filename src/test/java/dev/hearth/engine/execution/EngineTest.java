@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -74,7 +75,7 @@ class EngineTest {
                 TestStep.satisfied("a"),
                 TestStep.of(
                         "b",
-                        context -> new ProbeResult.Needed("", List.of()),
+                        context -> new ProbeResult.Needed(Message.EMPTY, List.of()),
                         context -> applyCount.incrementAndGet()));
         RunHandle run = engine.start(plan, RunEvent.Mode.APPLY, journal, received::add, line -> {});
         assertEquals(RunEvent.Outcome.FAILED, run.await());
@@ -132,11 +133,14 @@ class EngineTest {
         List<PlannedChange> repair = List.of(new PlannedChange(PlannedChange.Verb.CHANGE, "/etc/x", "node1"));
         TestStep drifted = TestStep.of(
                 "a",
-                context -> applyCount.get() > 0 ? ProbeResult.satisfied("x") : new ProbeResult.Drifted("x=2", repair),
+                context -> applyCount.get() > 0
+                        ? ProbeResult.satisfied(Message.verbatim("x"))
+                        : new ProbeResult.Drifted(Message.verbatim("x=2"), repair),
                 context -> applyCount.incrementAndGet());
         RunState dry = run(RunEvent.Mode.DRY_RUN, drifted);
         assertEquals(
-                new StepState.Work(0, "x=2", repair, true, ""), step(dry, "a").work());
+                new StepState.Work(0, Message.verbatim("x=2"), repair, true, ""),
+                step(dry, "a").work());
         assertEquals(0, applyCount.get());
         received.clear();
         InMemoryJournal second = new InMemoryJournal();
@@ -145,7 +149,7 @@ class EngineTest {
         assertEquals(RunEvent.Outcome.READY, run.await());
         assertEquals(StepStatus.DONE, step(run.state(), "a").status());
         assertEquals(
-                new StepState.Work(1, "x=2", repair, false, ""),
+                new StepState.Work(1, Message.verbatim("x=2"), repair, false, ""),
                 step(run.state(), "a").work());
     }
 
@@ -174,12 +178,12 @@ class EngineTest {
                 RunEvent.Mode.APPLY,
                 failing,
                 TestStep.satisfied("b", "a"),
-                withOrderingEdges("goes-on", context -> ProbeResult.satisfied("there"), "a", "b"),
+                withOrderingEdges("goes-on", context -> ProbeResult.satisfied(Message.verbatim("there")), "a", "b"),
                 withOrderingEdges(
                         "relies",
                         context -> {
                             context.requireSucceeded(StepId.of("b"));
-                            return ProbeResult.satisfied("there");
+                            return ProbeResult.satisfied(Message.verbatim("there"));
                         },
                         "b"),
                 TestStep.satisfied("after", "relies"));
@@ -207,14 +211,14 @@ class EngineTest {
                 TestStep.of(
                         "a",
                         context -> applied.get() == 0
-                                ? ProbeResult.needed("no token")
-                                : new ProbeResult.Satisfied(StepOutputs.of(TOKEN, "t1"), "has token"),
+                                ? ProbeResult.needed(Message.verbatim("no token"))
+                                : new ProbeResult.Satisfied(StepOutputs.of(TOKEN, "t1"), Message.verbatim("has token")),
                         context -> applied.incrementAndGet()),
                 new TestStep(
                         TestStep.info("b", "a"),
                         context -> {
                             read.set(context.require(TOKEN));
-                            return ProbeResult.satisfied("read");
+                            return ProbeResult.satisfied(Message.verbatim("read"));
                         },
                         context -> {}));
         assertEquals("t1", read.get());
@@ -226,7 +230,10 @@ class EngineTest {
     void failsOnMissingOutputWhenApplying() throws Exception {
         RunState state = run(
                 RunEvent.Mode.APPLY,
-                TestStep.of("a", context -> ProbeResult.satisfied(context.require(TOKEN)), context -> {}));
+                TestStep.of(
+                        "a",
+                        context -> ProbeResult.satisfied(Message.verbatim(context.require(TOKEN))),
+                        context -> {}));
         assertEquals(
                 ProblemCode.UNEXPECTED, step(state, "a").problem().orElseThrow().code());
     }
@@ -238,7 +245,7 @@ class EngineTest {
                 TestStep.needingApply("a"),
                 new TestStep(
                         TestStep.info("b", "a"),
-                        context -> ProbeResult.satisfied(context.require(TOKEN)),
+                        context -> ProbeResult.satisfied(Message.verbatim(context.require(TOKEN))),
                         context -> {}),
                 new TestStep(
                         TestStep.info("c", "b"),
@@ -275,7 +282,7 @@ class EngineTest {
             RunHandle run = new Engine(new VirtualTimeClock(), RunLimits.defaults())
                     .start(
                             TestStep.plan(
-                                    TestStep.of("a", context -> ProbeResult.needed("x"), context -> {
+                                    TestStep.of("a", context -> ProbeResult.needed(Message.verbatim("x")), context -> {
                                         throw new StackOverflowError("played");
                                     }),
                                     TestStep.needingApply("b")),
@@ -304,8 +311,8 @@ class EngineTest {
                         context -> {
                             Thread.currentThread().interrupt();
                             return probeCount.incrementAndGet() > 3
-                                    ? ProbeResult.satisfied("x")
-                                    : ProbeResult.needed("not yet");
+                                    ? ProbeResult.satisfied(Message.verbatim("x"))
+                                    : ProbeResult.needed(Message.verbatim("not yet"));
                         },
                         context -> {
                             Thread.currentThread().interrupt();
@@ -339,8 +346,8 @@ class EngineTest {
         TestStep logging = TestStep.of(
                 "a",
                 context -> {
-                    context.log("looking");
-                    return ProbeResult.satisfied("x");
+                    context.log(Message.verbatim("looking"));
+                    return ProbeResult.satisfied(Message.verbatim("x"));
                 },
                 context -> {});
         RunHandle run = new Engine(new VirtualTimeClock(), RunLimits.defaults())
@@ -356,15 +363,17 @@ class EngineTest {
         AtomicReference<Thread> lateThread = new AtomicReference<>();
         TestStep uploading = TestStep.of(
                 "a",
-                context -> applyCount.get() > 0 ? ProbeResult.satisfied("x") : ProbeResult.needed("x"),
+                context -> applyCount.get() > 0
+                        ? ProbeResult.satisfied(Message.verbatim("x"))
+                        : ProbeResult.needed(Message.verbatim("x")),
                 context -> {
                     for (int percent = 0; percent <= 100; percent++) {
-                        context.reportProgress(percent / 100.0, percent + " of 100 MB");
+                        context.reportProgress(percent / 100.0, Message.verbatim(percent + " of 100 MB"));
                     }
                     lateThread.set(Thread.startVirtualThread(() -> {
                         try {
                             ended.await();
-                            context.reportProgress(0.5, "late");
+                            context.reportProgress(0.5, Message.verbatim("late"));
                         } catch (InterruptedException e) {
                             throw new IllegalStateException(e);
                         }
@@ -377,11 +386,12 @@ class EngineTest {
         List<String> notes = received.stream()
                 .map(JournalEntry::event)
                 .filter(RunEvent.StepProgress.class::isInstance)
-                .map(event -> ((RunEvent.StepProgress) event).note())
+                .map(event -> ((RunEvent.StepProgress) event).note().english())
                 .toList();
         assertEquals(List.of("0 of 100 MB", "100 of 100 MB"), notes);
         assertEquals(
-                new StepState.Progress(1, "100 of 100 MB"), step(state, "a").progress());
+                new StepState.Progress(1, Message.verbatim("100 of 100 MB")),
+                step(state, "a").progress());
     }
 
     /** Problems for test steps to throw. */

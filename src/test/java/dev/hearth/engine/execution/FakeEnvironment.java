@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.engine.execution;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Plan;
@@ -72,8 +73,8 @@ final class FakeEnvironment {
     private ProbeResult probe(StepInfo info) {
         requirePower();
         return done.contains(info.id())
-                ? ProbeResult.satisfied("done")
-                : ProbeResult.needed(started.contains(info.id()) ? "half done" : "missing");
+                ? ProbeResult.satisfied(Message.verbatim("done"))
+                : ProbeResult.needed(Message.verbatim(started.contains(info.id()) ? "half done" : "missing"));
     }
 
     private void apply(StepInfo info) throws ProblemException, InterruptedException {

@@ -3,6 +3,7 @@ package dev.hearth.engine.execution;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.RetryHint;
@@ -50,7 +51,8 @@ class RetryPolicyTest {
     }
 
     private static RetryPolicy retryPolicy(Duration timeout) {
-        return new RetryPolicy("https://vip:6443/ping", Duration.ofMillis(500), Duration.ofSeconds(5), timeout, 4);
+        return new RetryPolicy(
+                Message.verbatim("https://vip:6443/ping"), Duration.ofMillis(500), Duration.ofSeconds(5), timeout, 4);
     }
 
     private List<RunEvent.StepVerifying> pollEvents() {
@@ -66,14 +68,14 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> probeCount.incrementAndGet() > 6
-                                ? ProbeResult.satisfied("pong")
-                                : ProbeResult.needed("refused"),
+                                ? ProbeResult.satisfied(Message.verbatim("pong"))
+                                : ProbeResult.needed(Message.verbatim("refused")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
         assertEquals(StepStatus.DONE, step.status());
         assertEquals(1, applyCount.get());
         assertEquals(Duration.ofMillis(2500), elapsed());
-        assertEquals("pong", step.evidence());
+        assertEquals("pong", step.evidence().message().english());
     }
 
     @Test
@@ -103,7 +105,7 @@ class RetryPolicyTest {
                                     "a",
                                     context -> {
                                         correction.set(probeCount.incrementAndGet() > 2 ? offset : Duration.ZERO);
-                                        return ProbeResult.needed("starting");
+                                        return ProbeResult.needed(Message.verbatim("starting"));
                                     },
                                     context -> {})
                             .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))),
@@ -122,7 +124,9 @@ class RetryPolicyTest {
                             if (probeNumber == 3) {
                                 clock.sleep(Duration.ofHours(8));
                             }
-                            return probeNumber > 6 ? ProbeResult.satisfied("pong") : ProbeResult.needed("silent");
+                            return probeNumber > 6
+                                    ? ProbeResult.satisfied(Message.verbatim("pong"))
+                                    : ProbeResult.needed(Message.verbatim("silent"));
                         },
                         context -> {})
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
@@ -133,8 +137,8 @@ class RetryPolicyTest {
     void timesOutAndReportsLastStatus() throws Exception {
         StepState step = run(TestStep.of(
                         "a",
-                        context -> ProbeResult.needed(
-                                "Ready=False " + (probeCount.incrementAndGet() > 10 ? "late" : "early")),
+                        context -> ProbeResult.needed(Message.verbatim(
+                                "Ready=False " + (probeCount.incrementAndGet() > 10 ? "late" : "early"))),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofMillis(7200))));
         Problem problem = step.problem().orElseThrow();
@@ -151,14 +155,15 @@ class RetryPolicyTest {
         run(TestStep.of(
                         "a",
                         context -> probeCount.incrementAndGet() > 2
-                                ? ProbeResult.satisfied("1/1 ready")
-                                : ProbeResult.needed("https://vip:6443/ping silent"),
+                                ? ProbeResult.satisfied(Message.verbatim("1/1 ready"))
+                                : ProbeResult.needed(Message.verbatim("https://vip:6443/ping silent")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
         assertEquals(
                 List.of("https://vip:6443/ping: silent"),
                 pollEvents().stream()
-                        .map(wait -> wait.pollTarget() + ": " + wait.status())
+                        .map(wait -> wait.pollTarget().english() + ": "
+                                + wait.status().english())
                         .toList());
     }
 
@@ -168,8 +173,8 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> probeCount.incrementAndGet() > 1
-                                ? new ProbeResult.Stalled("0/1 ready", suspect)
-                                : ProbeResult.needed("absent"),
+                                ? new ProbeResult.Stalled(Message.verbatim("0/1 ready"), suspect)
+                                : ProbeResult.needed(Message.verbatim("absent")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
         assertEquals(suspect, step.problem().orElseThrow());
@@ -181,8 +186,9 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> probeCount.incrementAndGet() < 4
-                                ? new ProbeResult.Stalled("0/1 ready", EngineTest.TestProblems.transientProblem())
-                                : ProbeResult.needed("1/2 ready"),
+                                ? new ProbeResult.Stalled(
+                                        Message.verbatim("0/1 ready"), EngineTest.TestProblems.transientProblem())
+                                : ProbeResult.needed(Message.verbatim("1/2 ready")),
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
         assertEquals(ProblemCode.STEP_TIMEOUT, step.problem().orElseThrow().code());
@@ -195,12 +201,12 @@ class RetryPolicyTest {
         StepState step = run(TestStep.of(
                         "a",
                         context -> switch (probeCount.incrementAndGet()) {
-                            case 1 -> ProbeResult.needed("absent");
-                            case 2, 3 -> new ProbeResult.Stalled("0/1 ready", suspect);
-                            case 4 -> ProbeResult.needed("0/1 ready");
+                            case 1 -> ProbeResult.needed(Message.verbatim("absent"));
+                            case 2, 3 -> new ProbeResult.Stalled(Message.verbatim("0/1 ready"), suspect);
+                            case 4 -> ProbeResult.needed(Message.verbatim("0/1 ready"));
                             case 5 ->
                                 throw EngineTest.TestProblems.transientProblem().asException();
-                            default -> ProbeResult.satisfied("1/1 ready");
+                            default -> ProbeResult.satisfied(Message.verbatim("1/1 ready"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
@@ -218,10 +224,10 @@ class RetryPolicyTest {
         run(TestStep.of(
                         "a",
                         context -> switch (probeCount.incrementAndGet()) {
-                            case 1 -> ProbeResult.needed("absent");
-                            case 2 -> ProbeResult.needed("0/1 ready");
-                            case 3 -> new ProbeResult.Stalled("0/1 ready", suspect);
-                            default -> ProbeResult.satisfied("1/1 ready");
+                            case 1 -> ProbeResult.needed(Message.verbatim("absent"));
+                            case 2 -> ProbeResult.needed(Message.verbatim("0/1 ready"));
+                            case 3 -> new ProbeResult.Stalled(Message.verbatim("0/1 ready"), suspect);
+                            default -> ProbeResult.satisfied(Message.verbatim("1/1 ready"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
@@ -240,7 +246,7 @@ class RetryPolicyTest {
                             if (probeCount.incrementAndGet() > 1) {
                                 throw EngineTest.TestProblems.transientProblem().asException();
                             }
-                            return ProbeResult.needed("x");
+                            return ProbeResult.needed(Message.verbatim("x"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(7))));
@@ -255,8 +261,8 @@ class RetryPolicyTest {
                         context -> {
                             int probeNumber = probeCount.incrementAndGet();
                             return probeNumber > 8
-                                    ? ProbeResult.satisfied("x")
-                                    : ProbeResult.needed(probeNumber > 4 ? "two" : "one");
+                                    ? ProbeResult.satisfied(Message.verbatim("x"))
+                                    : ProbeResult.needed(Message.verbatim(probeNumber > 4 ? "two" : "one"));
                         },
                         context -> {})
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
@@ -276,13 +282,19 @@ class RetryPolicyTest {
                             if (probeNumber > 1 && probeNumber < 5) {
                                 throw EngineTest.TestProblems.transientProblem().asException();
                             }
-                            return probeNumber == 1 ? ProbeResult.needed("x") : ProbeResult.satisfied("back");
+                            return probeNumber == 1
+                                    ? ProbeResult.needed(Message.verbatim("x"))
+                                    : ProbeResult.satisfied(Message.verbatim("back"));
                         },
                         context -> applyCount.incrementAndGet())
                 .withRetryPolicy(retryPolicy(Duration.ofSeconds(60))));
         assertEquals(StepStatus.DONE, step.status());
         assertEquals(
-                new StepState.Poll(3, "https://vip:6443/ping", "ssh-connection-lost", Duration.ofSeconds(1)),
+                new StepState.Poll(
+                        3,
+                        Message.verbatim("https://vip:6443/ping"),
+                        Message.verbatim("ssh-connection-lost"),
+                        Duration.ofSeconds(1)),
                 step.poll());
     }
 
@@ -294,7 +306,7 @@ class RetryPolicyTest {
                     if (probeCount.incrementAndGet() > 1) {
                         throw EngineTest.TestProblems.permanentFailure();
                     }
-                    return ProbeResult.needed("x");
+                    return ProbeResult.needed(Message.verbatim("x"));
                 },
                 context -> applyCount.incrementAndGet()));
         assertEquals(
@@ -333,7 +345,9 @@ class RetryPolicyTest {
     void retriesApplyWithExponentialBackoff() throws Exception {
         StepState step = run(TestStep.of(
                         "a",
-                        context -> applyCount.get() == 4 ? ProbeResult.satisfied("x") : ProbeResult.needed("missing"),
+                        context -> applyCount.get() == 4
+                                ? ProbeResult.satisfied(Message.verbatim("x"))
+                                : ProbeResult.needed(Message.verbatim("missing")),
                         context -> {
                             if (applyCount.incrementAndGet() < 4) {
                                 throw EngineTest.TestProblems.transientProblem().asException();
@@ -347,7 +361,7 @@ class RetryPolicyTest {
 
     @Test
     void failsWithLastProblemAfterMaxAttempts() throws Exception {
-        StepState step = run(TestStep.of("a", context -> ProbeResult.needed("missing"), context -> {
+        StepState step = run(TestStep.of("a", context -> ProbeResult.needed(Message.verbatim("missing")), context -> {
                     applyCount.incrementAndGet();
                     throw EngineTest.TestProblems.transientProblem().asException();
                 })
@@ -360,12 +374,13 @@ class RetryPolicyTest {
     void doesNotRetryNonTransientFailures() throws Exception {
         for (RetryHint retry : List.of(RetryHint.NEVER, RetryHint.AFTER_FIX)) {
             applyCount.set(0);
-            StepState step = run(TestStep.of("a", context -> ProbeResult.needed("missing"), context -> {
-                applyCount.incrementAndGet();
-                throw EngineTest.TestProblems.transientProblem()
-                        .withRetry(retry)
-                        .asException();
-            }));
+            StepState step =
+                    run(TestStep.of("a", context -> ProbeResult.needed(Message.verbatim("missing")), context -> {
+                        applyCount.incrementAndGet();
+                        throw EngineTest.TestProblems.transientProblem()
+                                .withRetry(retry)
+                                .asException();
+                    }));
             assertEquals(
                     EngineTest.TestProblems.transientProblem().withRetry(retry),
                     step.problem().orElseThrow());

@@ -4,6 +4,7 @@ package dev.hearth.engine.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -51,7 +52,9 @@ class RunTerminationTest {
     private TestStep blockingStep(TestStep.ApplyFunction applyFunction) {
         return TestStep.of(
                 "a",
-                context -> done.get() ? ProbeResult.satisfied("there") : ProbeResult.needed("missing"),
+                context -> done.get()
+                        ? ProbeResult.satisfied(Message.verbatim("there"))
+                        : ProbeResult.needed(Message.verbatim("missing")),
                 context -> {
                     applyStarted.countDown();
                     applyFunction.apply(context);
@@ -126,7 +129,9 @@ class RunTerminationTest {
             AtomicInteger probeCount = new AtomicInteger();
             RunHandle run = start(
                     TestStep.plan(TestStep.of(
-                            "a", context -> ProbeResult.needed("look " + probeCount.incrementAndGet()), context -> {
+                            "a",
+                            context -> ProbeResult.needed(Message.verbatim("look " + probeCount.incrementAndGet())),
+                            context -> {
                                 entered.countDown();
                                 try {
                                     release.await();
@@ -158,7 +163,7 @@ class RunTerminationTest {
                             // Deliberately ignores the interrupt.
                         }
                     }
-                    context.reportProgress(1, "late");
+                    context.reportProgress(1, Message.verbatim("late"));
                     stepFinished.countDown();
                 })),
                 journal,
@@ -268,7 +273,9 @@ class RunTerminationTest {
         AtomicBoolean applied = new AtomicBoolean();
         return new TestStep(
                 TestStep.info(id, after),
-                context -> applied.get() ? ProbeResult.satisfied("x") : ProbeResult.needed("x"),
+                context -> applied.get()
+                        ? ProbeResult.satisfied(Message.verbatim("x"))
+                        : ProbeResult.needed(Message.verbatim("x")),
                 context -> {
                     applyCount.incrementAndGet();
                     applied.set(true);

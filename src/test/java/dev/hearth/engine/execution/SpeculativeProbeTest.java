@@ -4,6 +4,7 @@ package dev.hearth.engine.execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Edge;
@@ -71,7 +72,7 @@ class SpeculativeProbeTest {
                 id,
                 context -> {
                     probed.await();
-                    return ProbeResult.satisfied("there");
+                    return ProbeResult.satisfied(Message.verbatim("there"));
                 },
                 context -> {});
     }
@@ -80,11 +81,11 @@ class SpeculativeProbeTest {
     private ProbeResult countProbe() {
         int probeNumber = probeCount.incrementAndGet();
         probed.countDown();
-        return ProbeResult.satisfied("look " + probeNumber);
+        return ProbeResult.satisfied(Message.verbatim("look " + probeNumber));
     }
 
     private static String evidence(RunState state, String id) {
-        return state.step(StepId.of(id)).orElseThrow().evidence();
+        return state.step(StepId.of(id)).orElseThrow().evidence().message().english();
     }
 
     @Test
@@ -114,7 +115,9 @@ class SpeculativeProbeTest {
                 "a",
                 context -> {
                     probed.await();
-                    return applied[0] ? ProbeResult.satisfied("made") : ProbeResult.needed("missing");
+                    return applied[0]
+                            ? ProbeResult.satisfied(Message.verbatim("made"))
+                            : ProbeResult.needed(Message.verbatim("missing"));
                 },
                 context -> applied[0] = true);
         RunState state = run(
@@ -135,7 +138,7 @@ class SpeculativeProbeTest {
                 "a",
                 context -> {
                     probed.await();
-                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), "there");
+                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), Message.verbatim("there"));
                 },
                 context -> {});
         RunState state = run(
@@ -144,7 +147,8 @@ class SpeculativeProbeTest {
                         "finds",
                         context -> {
                             countProbe();
-                            return ProbeResult.satisfied(context.find(key).orElse("nothing"));
+                            return ProbeResult.satisfied(
+                                    Message.verbatim(context.find(key).orElse("nothing")));
                         },
                         context -> {},
                         "a"),
@@ -152,7 +156,7 @@ class SpeculativeProbeTest {
                         "requires",
                         context -> {
                             countProbe();
-                            return ProbeResult.satisfied(context.require(key));
+                            return ProbeResult.satisfied(Message.verbatim(context.require(key)));
                         },
                         context -> {},
                         "a"));
@@ -167,7 +171,7 @@ class SpeculativeProbeTest {
                 "a",
                 context -> {
                     probed.await();
-                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), "there");
+                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), Message.verbatim("there"));
                 },
                 context -> {});
         List<String> continuedWith = Collections.synchronizedList(new ArrayList<>());
@@ -178,7 +182,7 @@ class SpeculativeProbeTest {
                         context -> {
                             countProbe();
                             continuedWith.add(context.find(key).orElse("nothing"));
-                            return ProbeResult.satisfied("there");
+                            return ProbeResult.satisfied(Message.verbatim("there"));
                         },
                         context -> {},
                         "a"));
@@ -209,7 +213,9 @@ class SpeculativeProbeTest {
                         "b",
                         context -> {
                             countProbe();
-                            return applyCount.get() > 0 ? ProbeResult.satisfied("made") : ProbeResult.needed("missing");
+                            return applyCount.get() > 0
+                                    ? ProbeResult.satisfied(Message.verbatim("made"))
+                                    : ProbeResult.needed(Message.verbatim("missing"));
                         },
                         context -> applyCount.incrementAndGet(),
                         "a"));
@@ -229,7 +235,7 @@ class SpeculativeProbeTest {
                             if (probeCount.get() == 1) {
                                 throw new AssertionError("too early");
                             }
-                            return ProbeResult.satisfied("there");
+                            return ProbeResult.satisfied(Message.verbatim("there"));
                         },
                         context -> {},
                         "a"));
@@ -245,7 +251,7 @@ class SpeculativeProbeTest {
                 context -> {
                     order.add("login");
                     loggedIn.countDown();
-                    return ProbeResult.satisfied("there");
+                    return ProbeResult.satisfied(Message.verbatim("there"));
                 },
                 context -> {});
         TestStep facts = TestStep.of(
@@ -260,7 +266,7 @@ class SpeculativeProbeTest {
                 "other",
                 context -> {
                     loggedIn.await();
-                    return ProbeResult.satisfied("there");
+                    return ProbeResult.satisfied(Message.verbatim("there"));
                 },
                 context -> {});
         run(
@@ -271,7 +277,7 @@ class SpeculativeProbeTest {
                         "both",
                         context -> {
                             order.add("both");
-                            return ProbeResult.satisfied("there");
+                            return ProbeResult.satisfied(Message.verbatim("there"));
                         },
                         context -> {},
                         "facts",
@@ -302,12 +308,12 @@ class SpeculativeProbeTest {
                 "slow",
                 context -> {
                     probed.await();
-                    return ProbeResult.satisfied("there");
+                    return ProbeResult.satisfied(Message.verbatim("there"));
                 },
                 context -> {},
                 "login");
         RunState state = run(
-                TestStep.of("login", context -> ProbeResult.satisfied("there"), context -> {}),
+                TestStep.of("login", context -> ProbeResult.satisfied(Message.verbatim("there")), context -> {}),
                 slow,
                 TestStep.of("behind", context -> countProbe(), context -> {}, "slow")
                         .withLocks(StepLock.node("node1")));
@@ -323,7 +329,7 @@ class SpeculativeProbeTest {
                 "b",
                 context -> {
                     requested.await();
-                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), "there");
+                    return new ProbeResult.Satisfied(StepOutputs.of(key, "hello"), Message.verbatim("there"));
                 },
                 context -> {},
                 "login");
@@ -331,12 +337,12 @@ class SpeculativeProbeTest {
                 "slow",
                 context -> {
                     probed.await();
-                    return ProbeResult.satisfied("there");
+                    return ProbeResult.satisfied(Message.verbatim("there"));
                 },
                 context -> {},
                 "b");
         RunState state = run(
-                TestStep.of("login", context -> ProbeResult.satisfied("there"), context -> {}),
+                TestStep.of("login", context -> ProbeResult.satisfied(Message.verbatim("there")), context -> {}),
                 producer,
                 slow,
                 TestStep.of(
@@ -345,7 +351,7 @@ class SpeculativeProbeTest {
                             requested.countDown();
                             String value = context.require(key);
                             countProbe();
-                            return ProbeResult.satisfied(value);
+                            return ProbeResult.satisfied(Message.verbatim(value));
                         },
                         context -> {},
                         "slow"));
@@ -363,7 +369,7 @@ class SpeculativeProbeTest {
                 "a",
                 context -> {
                     two.await();
-                    return ProbeResult.satisfied("there");
+                    return ProbeResult.satisfied(Message.verbatim("there"));
                 },
                 context -> {});
         List<TestStep> steps = new ArrayList<>(List.of(first));
@@ -380,7 +386,7 @@ class SpeculativeProbeTest {
                                 concurrent.decrementAndGet();
                                 two.countDown();
                             }
-                            return ProbeResult.satisfied("there");
+                            return ProbeResult.satisfied(Message.verbatim("there"));
                         },
                         context -> {},
                         "a")));
@@ -399,7 +405,7 @@ class SpeculativeProbeTest {
                 context -> {
                     probeStarted.await();
                     new CountDownLatch(1).await();
-                    return ProbeResult.satisfied("never");
+                    return ProbeResult.satisfied(Message.verbatim("never"));
                 },
                 context -> {});
         RunHandle run = start(
@@ -411,7 +417,7 @@ class SpeculativeProbeTest {
                             probeStarted.countDown();
                             try {
                                 new CountDownLatch(1).await();
-                                return ProbeResult.satisfied("never");
+                                return ProbeResult.satisfied(Message.verbatim("never"));
                             } finally {
                                 finishedProbes.incrementAndGet();
                             }
@@ -455,7 +461,8 @@ class SpeculativeProbeTest {
                         "a",
                         context -> {
                             probed.await();
-                            return new ProbeResult.Satisfied(StepOutputs.of(PredictingStep.KEY, "HELLO"), "there");
+                            return new ProbeResult.Satisfied(
+                                    StepOutputs.of(PredictingStep.KEY, "HELLO"), Message.verbatim("there"));
                         },
                         context -> {}),
                 PredictedOutput.of(PredictingStep.KEY, value, value::equalsIgnoreCase));
@@ -464,7 +471,7 @@ class SpeculativeProbeTest {
                 context -> {
                     String found = context.require(PredictingStep.KEY);
                     countProbe();
-                    return ProbeResult.satisfied(found + " " + probeCount.get());
+                    return ProbeResult.satisfied(Message.verbatim(found + " " + probeCount.get()));
                 },
                 context -> {},
                 "a");

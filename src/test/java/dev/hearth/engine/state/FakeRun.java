@@ -4,6 +4,8 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Plan;
@@ -137,28 +139,33 @@ final class FakeRun {
             case PROBING -> finishProbe(ordinal);
             case ACTING -> {
                 if (random.nextInt(4) == 0) {
-                    emit(new RunEvent.StepProgress(id(ordinal), random.nextDouble(), "some"));
+                    emit(new RunEvent.StepProgress(id(ordinal), random.nextDouble(), Message.verbatim("some")));
                 } else if (target.failing.get(ordinal)) {
                     emit(new RunEvent.StepFailed(id(ordinal), PROBLEM));
                 } else {
                     target.applyCounts[ordinal]++;
                     target.done.set(ordinal);
                     emit(new RunEvent.StepVerifying(
-                            id(ordinal), 1, "world", "not yet", Duration.ofSeconds(random.nextInt(100))));
+                            id(ordinal),
+                            1,
+                            Message.verbatim("world"),
+                            Message.verbatim("not yet"),
+                            Duration.ofSeconds(random.nextInt(100))));
                 }
             }
-            case VERIFYING -> emit(new RunEvent.StepDone(id(ordinal), "there", Duration.ofSeconds(1)));
+            case VERIFYING ->
+                emit(new RunEvent.StepDone(id(ordinal), Evidence.of(Message.verbatim("there")), Duration.ofSeconds(1)));
             default -> throw new AssertionError("not running: " + state.status(ordinal));
         }
     }
 
     private void finishProbe(int ordinal) {
         if (target.done.get(ordinal)) {
-            emit(new RunEvent.StepSatisfied(id(ordinal), "there"));
+            emit(new RunEvent.StepSatisfied(id(ordinal), Evidence.of(Message.verbatim("there"))));
         } else if (mode == RunEvent.Mode.APPLY) {
-            emit(new RunEvent.StepActing(id(ordinal), 1, "missing", List.of()));
+            emit(new RunEvent.StepActing(id(ordinal), 1, Message.verbatim("missing"), List.of()));
         } else if (random.nextBoolean()) {
-            emit(new RunEvent.StepWouldAct(id(ordinal), "missing", List.of(), false));
+            emit(new RunEvent.StepWouldAct(id(ordinal), Message.verbatim("missing"), List.of(), false));
         } else {
             emit(new RunEvent.StepUnknown(id(ordinal), "something", List.of()));
         }

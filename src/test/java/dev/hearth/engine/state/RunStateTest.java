@@ -4,6 +4,8 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.PlannedChange;
@@ -41,23 +43,30 @@ class RunStateTest {
         applyEvents(new RunEvent.StepProbing(A));
         assertEquals(StepStatus.PROBING, stateOfA().status());
         assertEquals(Optional.of(START.plusSeconds(1)), stateOfA().startedAt());
-        applyEvents(new RunEvent.StepVerifying(A, 1, "node1:22", "refused", Duration.ofSeconds(1)));
+        applyEvents(new RunEvent.StepVerifying(
+                A, 1, Message.verbatim("node1:22"), Message.verbatim("refused"), Duration.ofSeconds(1)));
         assertEquals(StepStatus.PROBING, stateOfA().status(), "a wait for the first look is no verification");
         assertEquals(
-                new StepState.Poll(1, "node1:22", "refused", Duration.ofSeconds(1)),
+                new StepState.Poll(1, Message.verbatim("node1:22"), Message.verbatim("refused"), Duration.ofSeconds(1)),
                 stateOfA().poll());
-        applyEvents(new RunEvent.StepActing(A, 1, "missing", CHANGES), new RunEvent.StepProgress(A, 0.5, "half"));
+        applyEvents(
+                new RunEvent.StepActing(A, 1, Message.verbatim("missing"), CHANGES),
+                new RunEvent.StepProgress(A, 0.5, Message.verbatim("half")));
         assertEquals(StepStatus.ACTING, stateOfA().status());
         assertEquals(
-                new StepState.Work(1, "missing", CHANGES, false, ""), stateOfA().work());
-        assertEquals(new StepState.Progress(0.5, "half"), stateOfA().progress());
-        applyEvents(new RunEvent.StepActing(A, 2, "missing", CHANGES));
-        assertEquals(new StepState.Progress(0, ""), stateOfA().progress(), "each attempt begins anew");
-        applyEvents(new RunEvent.StepVerifying(A, 1, "node1:22", "starting", Duration.ZERO));
+                new StepState.Work(1, Message.verbatim("missing"), CHANGES, false, ""),
+                stateOfA().work());
+        assertEquals(
+                new StepState.Progress(0.5, Message.verbatim("half")),
+                stateOfA().progress());
+        applyEvents(new RunEvent.StepActing(A, 2, Message.verbatim("missing"), CHANGES));
+        assertEquals(new StepState.Progress(0, Message.EMPTY), stateOfA().progress(), "each attempt begins anew");
+        applyEvents(new RunEvent.StepVerifying(
+                A, 1, Message.verbatim("node1:22"), Message.verbatim("starting"), Duration.ZERO));
         assertEquals(StepStatus.VERIFYING, stateOfA().status());
-        applyEvents(new RunEvent.StepDone(A, "there", Duration.ofSeconds(9)));
+        applyEvents(new RunEvent.StepDone(A, Evidence.of(Message.verbatim("there")), Duration.ofSeconds(9)));
         assertEquals(StepStatus.DONE, stateOfA().status());
-        assertEquals("there", stateOfA().evidence());
+        assertEquals("there", stateOfA().evidence().message().english());
         assertEquals(Optional.of(Duration.ofSeconds(6)), stateOfA().duration());
         assertEquals(0.5, state.progress());
         assertEquals(1, state.count(StepStatus.WAITING));
@@ -67,10 +76,12 @@ class RunStateTest {
     void progressDoesNotDecreaseOnRetry() {
         applyEvents(
                 new RunEvent.StepProbing(A),
-                new RunEvent.StepActing(A, 1, "x", List.of()),
-                new RunEvent.StepProgress(A, 1, ""));
+                new RunEvent.StepActing(A, 1, Message.verbatim("x"), List.of()),
+                new RunEvent.StepProgress(A, 1, Message.EMPTY));
         double before = state.progress();
-        applyEvents(new RunEvent.StepActing(A, 2, "x", List.of()), new RunEvent.StepProgress(A, 0.1, ""));
+        applyEvents(
+                new RunEvent.StepActing(A, 2, Message.verbatim("x"), List.of()),
+                new RunEvent.StepProgress(A, 0.1, Message.EMPTY));
         assertEquals(before, state.progress());
         assertTrue(before > 0 && before < 0.5, "only the end counts in full: " + before);
     }
@@ -80,8 +91,8 @@ class RunStateTest {
         applyEvents(new RunEvent.StepProbing(A), new RunEvent.StepFailed(A, FakeRun.PROBLEM));
         StepState failed = stateOfA();
         applyEvents(
-                new RunEvent.StepProgress(A, 1, "late"),
-                new RunEvent.StepDone(A, "late", Duration.ZERO),
+                new RunEvent.StepProgress(A, 1, Message.verbatim("late")),
+                new RunEvent.StepDone(A, Evidence.of(Message.verbatim("late")), Duration.ZERO),
                 new RunEvent.StepCancelled(A));
         assertEquals(failed, stateOfA());
         assertEquals(Optional.of(FakeRun.PROBLEM), failed.problem());
@@ -125,9 +136,11 @@ class RunStateTest {
                 chain,
                 List.of(
                         new JournalEntry(1, START, new RunEvent.StepProbing(A)),
-                                new JournalEntry(2, START, new RunEvent.StepWouldAct(A, "x", CHANGES, false)),
+                                new JournalEntry(
+                                        2, START, new RunEvent.StepWouldAct(A, Message.verbatim("x"), CHANGES, false)),
                         new JournalEntry(3, START, new RunEvent.StepProbing(B)),
-                                new JournalEntry(4, START, new RunEvent.StepSatisfied(B, "x"))));
+                                new JournalEntry(
+                                        4, START, new RunEvent.StepSatisfied(B, Evidence.of(Message.verbatim("x"))))));
         assertEquals(
                 Optional.of(A),
                 dry.findPendingDependency(chain.ordinal(StepId.of("c")).orElseThrow()));
@@ -143,7 +156,7 @@ class RunStateTest {
         applyEvents(new RunEvent.StepProbing(A));
         RunState old = state;
         applyEvents(
-                new RunEvent.StepSatisfied(A, "x"),
+                new RunEvent.StepSatisfied(A, Evidence.of(Message.verbatim("x"))),
                 new RunEvent.StepProbing(B),
                 new RunEvent.StepFailed(B, FakeRun.PROBLEM));
         assertEquals(StepStatus.PROBING, old.status(0));

@@ -4,6 +4,7 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.RandomPlans;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Plan;
@@ -29,7 +30,8 @@ class SchedulerPropertyTest {
     private static Plan plan(Random random, int size) {
         return Plan.of(
                 RandomPlans.infos(random, size).stream()
-                        .map(info -> new TestStep(info, context -> ProbeResult.satisfied("never asked"), context -> {}))
+                        .map(info -> new TestStep(
+                                info, context -> ProbeResult.satisfied(Message.verbatim("never asked")), context -> {}))
                         .toList(),
                 random.nextBoolean());
     }

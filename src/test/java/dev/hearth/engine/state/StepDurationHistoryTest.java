@@ -4,6 +4,8 @@ package dev.hearth.engine.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.StepId;
 import java.time.Duration;
@@ -18,10 +20,13 @@ class StepDurationHistoryTest {
 
     private static StepDurationHistory historyOf(int... seconds) {
         List<JournalEntry> entries = new ArrayList<>();
-        entries.add(new JournalEntry(1, Instant.EPOCH, new RunEvent.StepSatisfied(A, "x")));
+        entries.add(
+                new JournalEntry(1, Instant.EPOCH, new RunEvent.StepSatisfied(A, Evidence.of(Message.verbatim("x")))));
         for (int duration : seconds) {
-            entries.add(
-                    new JournalEntry(1, Instant.EPOCH, new RunEvent.StepDone(A, "x", Duration.ofSeconds(duration))));
+            entries.add(new JournalEntry(
+                    1,
+                    Instant.EPOCH,
+                    new RunEvent.StepDone(A, Evidence.of(Message.verbatim("x")), Duration.ofSeconds(duration))));
         }
         return StepDurationHistory.of(entries);
     }
@@ -69,6 +74,9 @@ class StepDurationHistoryTest {
 
     private static JournalEntry done(String step, int seconds) {
         return new JournalEntry(
-                1, Instant.EPOCH, new RunEvent.StepDone(StepId.of(step), "x", Duration.ofSeconds(seconds)));
+                1,
+                Instant.EPOCH,
+                new RunEvent.StepDone(
+                        StepId.of(step), Evidence.of(Message.verbatim("x")), Duration.ofSeconds(seconds)));
     }
 }

@@ -3,6 +3,8 @@ package dev.hearth.engine.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.TestStep;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
@@ -24,7 +26,11 @@ class StepSchedulerTest {
     private static TestStep step(String id, int seconds, String... dependencies) {
         return TestStep.satisfied(id, dependencies)
                 .withRetryPolicy(new RetryPolicy(
-                        "x", Duration.ofSeconds(1), Duration.ofSeconds(seconds), Duration.ofSeconds(60), 1));
+                        Message.verbatim("x"),
+                        Duration.ofSeconds(1),
+                        Duration.ofSeconds(seconds),
+                        Duration.ofSeconds(60),
+                        1));
     }
 
     private static RunState stateAfter(Plan plan, RunEvent... events) {
@@ -61,7 +67,7 @@ class StepSchedulerTest {
     }
 
     private static RunEvent satisfied(String id) {
-        return new RunEvent.StepSatisfied(StepId.of(id), "x");
+        return new RunEvent.StepSatisfied(StepId.of(id), Evidence.of(Message.verbatim("x")));
     }
 
     private static RunEvent failed(String id) {

@@ -3,6 +3,8 @@ package dev.hearth.engine.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.StepId;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,8 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class UnfinishedRunsTest {
     private static final RunEvent STARTED = new RunEvent.RunStarted("f", RunEvent.Mode.APPLY, List.of());
-    private static final RunEvent SATISFIED = new RunEvent.StepSatisfied(StepId.of("node1/connect"), "");
-    private static final RunEvent APPLIED = new RunEvent.StepActing(StepId.of("node1/install"), 1, "absent", List.of());
+    private static final RunEvent SATISFIED = new RunEvent.StepSatisfied(StepId.of("node1/connect"), Evidence.NONE);
+    private static final RunEvent APPLIED =
+            new RunEvent.StepActing(StepId.of("node1/install"), 1, Message.verbatim("absent"), List.of());
 
     @Test
     void interruptedRunIsUnfinishedUntilLaterRunSucceeds() {
@@ -44,13 +47,13 @@ class UnfinishedRunsTest {
     void listsCompletedStepsUntilRunSucceeds() {
         StepId node = StepId.of("node1/connect");
         assertEquals(
-                Map.of(node, "ssh b"),
+                Map.of(node, Evidence.of(Message.verbatim("ssh b"))),
                 UnfinishedRuns.completedSteps(entries(
                         STARTED,
-                        new RunEvent.StepSatisfied(node, "ssh a"),
+                        new RunEvent.StepSatisfied(node, Evidence.of(Message.verbatim("ssh a"))),
                         ended(RunEvent.Outcome.READY),
                         STARTED,
-                        new RunEvent.StepDone(node, "ssh b", Duration.ZERO),
+                        new RunEvent.StepDone(node, Evidence.of(Message.verbatim("ssh b")), Duration.ZERO),
                         APPLIED)));
         assertEquals(
                 Map.of(), UnfinishedRuns.completedSteps(entries(STARTED, SATISFIED, ended(RunEvent.Outcome.READY))));

@@ -62,7 +62,8 @@ class RemediatorTest {
 
     static String describe(RemediationStatus status) {
         return switch (status) {
-            case RemediationStatus.NotNeeded notNeeded -> "well: " + notNeeded.evidence();
+            case RemediationStatus.NotNeeded notNeeded ->
+                "well: " + notNeeded.evidence().english();
             case RemediationStatus.Needed needed -> String.join(" && ", needed.descriptions());
             case RemediationStatus.Pending pending ->
                 pending.suspectedCause().code().name();
@@ -75,7 +76,7 @@ class RemediatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "left=nothing|well: 192.168.5.200 absent",
+                "left=nothing|well: 192.168.5.200 is not assigned to this node",
                 "vip.on=eth0 192.168.5.200/32|ip addr del 192.168.5.200/32 dev eth0",
                 "vip.on=eth0 192.168.5.200/32;vip.on=wlan0 192.168.5.200/32|ip addr del 192.168.5.200/32 dev eth0 && ip addr del 192.168.5.200/32 dev wlan0",
                 "vip.on=eth0 192.168.5.200/32;busy=k3s|well: 192.168.5.200/32 dev eth0, k3s",

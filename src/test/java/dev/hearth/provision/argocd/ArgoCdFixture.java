@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.GitTarget;
@@ -147,8 +148,8 @@ final class ArgoCdFixture extends StepFixture {
         @Override
         public ProbeResult probe(StepContext context) {
             return drifted.contains(component)
-                    ? new ProbeResult.Drifted("changed", List.of())
-                    : ProbeResult.satisfied("");
+                    ? new ProbeResult.Drifted(Message.verbatim("changed"), List.of())
+                    : ProbeResult.satisfied(Message.EMPTY);
         }
 
         @Override

@@ -95,7 +95,7 @@ class ArgoCdStepsTest {
         ProbeResult.Satisfied kept = assertInstanceOf(ProbeResult.Satisfied.class, fixture.run(repositoryStep()));
         assertEquals("theirs\n", mainBranch().get(FILE));
         assertFalse(mainBranch().containsKey("README.md"));
-        assertFalse(kept.evidence().isEmpty());
+        assertFalse(kept.evidence().message().english().isEmpty());
     }
 
     @Test
@@ -308,7 +308,7 @@ class ArgoCdStepsTest {
         assertEquals(
                 Secret.of("canary-8802"),
                 saved.outputs().find(PlatformOutputKeys.ADMIN_PASSWORD).orElseThrow());
-        assertFalse(saved.evidence().contains("canary"));
+        assertFalse(saved.evidence().message().english().contains("canary"));
         assertEquals("canary-8802", Files.readString(file.path()));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file.path())));
         assertFalse(fixture.exists(ArgoCdManifests.INITIAL_PASSWORD));

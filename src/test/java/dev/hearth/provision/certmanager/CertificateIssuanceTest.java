@@ -83,9 +83,9 @@ class CertificateIssuanceTest {
     void reportsWhyTerminatingChallengeBlocksNext() throws Exception {
         assertEquals(Optional.of(DENIED), issuance().findFailure());
         assertEquals(
-                "Challenge home.example.com new presented=false; Challenge home.example.com pending presented=false: "
+                "Challenge home.example.com has no status yet presented=false; Challenge home.example.com pending presented=false: "
                         + DENIED,
-                issuance().summary());
+                issuance().summary().english());
         assertFalse(issuance().isInProgress(fixture.now()));
     }
 

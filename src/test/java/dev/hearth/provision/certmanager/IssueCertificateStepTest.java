@@ -70,7 +70,7 @@ class IssueCertificateStepTest {
 
         BOTH.forEach(cluster::remove);
         assertEquals(
-                DESIRED.manifests().size() + " objects, 2 as in Git",
+                DESIRED.manifests().size() + " objects, 2 customized in Git",
                 evidenceOf(step(BOTH).probe(cluster)));
     }
 

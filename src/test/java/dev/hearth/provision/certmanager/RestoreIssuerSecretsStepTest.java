@@ -56,7 +56,7 @@ class RestoreIssuerSecretsStepTest {
         assertEquals(
                 List.of(ACCOUNT.ref().toString()),
                 assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster)).changes().stream()
-                        .map(each -> each.subject())
+                        .map(each -> each.subject().english())
                         .toList());
         step.apply(cluster);
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));

@@ -86,10 +86,10 @@ class TestDnsCredentialStepTest {
         ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, step.probe(context));
         assertEquals(
                 "TXT _hearth-rehearsal.home.example.com",
-                needed.changes().getFirst().subject());
+                needed.changes().getFirst().subject().english());
         step.apply(context);
         ProbeResult.Satisfied satisfied = assertInstanceOf(ProbeResult.Satisfied.class, step.probe(context));
-        assertTrue(satisfied.evidence().startsWith("seen at ns1.provider.example after "), satisfied::evidence);
+        assertTrue(satisfied.evidence().message().english().startsWith("TXT record visible on ns1.provider.example ("), satisfied::toString);
         assertEquals(Optional.of(true), satisfied.outputs().find(PlatformOutputKeys.USE_PUBLIC_RESOLVERS));
         assertInstanceOf(
                 ProbeResult.Satisfied.class,

@@ -202,7 +202,7 @@ class AdoptedClusterStepsTest {
                         ProbeResult.Needed.class, new DownloadK3sStep(spec, planned, fixture.ports()).probe(fixture))
                 .changes()
                 .getFirst()
-                .subject();
+                .subject().english();
     }
 
     private static Releases.K3s releaseAt(String folder) {
@@ -298,10 +298,10 @@ class AdoptedClusterStepsTest {
         assertEquals(ProblemCode.API_NODE_SILENT, code);
         fixture.startK3s("node1");
         fixture.advance(Duration.ofSeconds(20));
-        assertEquals("192.168.5.11 pong, node1", evidenceOf(step.probe(fixture)));
+        assertEquals("API server reachable at 192.168.5.11 (node1)", evidenceOf(step.probe(fixture)));
 
         String evidence = evidenceOf(new VerifyClusterStep(withoutVip, List.of(), fixture.ports()).probe(fixture));
-        assertEquals("3 Ready, 3 voters, API 192.168.5.11 of node1", evidence);
+        assertEquals("3 nodes Ready, 3 etcd members, API server reachable at 192.168.5.11 (node1)", evidence);
     }
 
     /** The data is in an external database. None is on the host, but no new cluster may be created there. */

@@ -37,7 +37,7 @@ class PrepareNodeStepTest {
 
     private List<String> changes(boolean hasMirrors) throws Exception {
         return assertInstanceOf(ProbeResult.Needed.class, step(hasMirrors).probe(fixture)).changes().stream()
-                .map(PlannedChange::subject)
+                .map(change -> change.subject().english())
                 .toList();
     }
 

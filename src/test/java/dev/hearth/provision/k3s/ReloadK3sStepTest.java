@@ -56,9 +56,9 @@ class ReloadK3sStepTest {
     @Test
     void reportsAddedOrMissingFlagAsDrift() throws Exception {
         setNodeArguments(PLANNED_FLAGS + ",\"--disable-network-policy\",\"true\"");
-        assertEquals("runs with another disable-network-policy", reasonOf(ProbeResult.Drifted.class, probe()));
+        assertEquals("running settings differ from the plan: disable-network-policy", reasonOf(ProbeResult.Drifted.class, probe()));
         setNodeArguments(PLANNED_FLAGS.replace(",\"--disable\",\"servicelb\"", ""));
-        assertEquals("runs with another disable", reasonOf(ProbeResult.Drifted.class, probe()));
+        assertEquals("running settings differ from the plan: disable", reasonOf(ProbeResult.Drifted.class, probe()));
     }
 
     @Test
@@ -67,14 +67,14 @@ class ReloadK3sStepTest {
         assertInstanceOf(ProbeResult.Satisfied.class, probe());
         setProcess("written=1001 /etc/rancher/k3s/config.yaml\n");
         assertEquals(
-                "/etc/rancher/k3s/config.yaml is newer than the process", reasonOf(ProbeResult.Drifted.class, probe()));
+                "/etc/rancher/k3s/config.yaml changed after k3s started", reasonOf(ProbeResult.Drifted.class, probe()));
     }
 
     @Test
     void reportsMissingVipSanAsDrift() throws Exception {
         fixture.stubApiPing(
                 Optional.of(new LocalNetwork.ApiPingResult(true, List.of("192.168.5.11"), fixture.caHash())));
-        assertEquals("certificate without 192.168.5.200", reasonOf(ProbeResult.Drifted.class, probe()));
+        assertEquals("API server certificate is missing TLS SAN 192.168.5.200", reasonOf(ProbeResult.Drifted.class, probe()));
     }
 
     @Test

@@ -28,7 +28,7 @@ class VerifyClusterStepTest {
         fixture.apis.hideDaemonSets(true);
         assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture), "kube-vip is absent");
         fixture.apis.hideDaemonSets(false);
-        assertEquals("3 Ready, 3 voters, VIP 192.168.5.200 on node1", evidenceOf(step.probe(fixture)));
+        assertEquals("3 nodes Ready, 3 etcd members, VIP 192.168.5.200 on node1", evidenceOf(step.probe(fixture)));
     }
 
     @Test
@@ -44,7 +44,7 @@ class VerifyClusterStepTest {
                         Set.of(),
                         "node9"));
         assertEquals(
-                "2 Ready, 3 voters, VIP 192.168.5.200 on node1; away as before: node3",
+                "2 nodes Ready, 3 etcd members, VIP 192.168.5.200 on node1; still offline: node3",
                 evidenceOf(step.probe(fixture)));
         fixture.apis.setCondition("node2", "Ready", "False");
         assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture));

@@ -93,7 +93,7 @@ class InstallKubeVipStepTest {
                     KubernetesApi.ApplyState.DIFFERENT);
             ProbeResult found = step().probe(fixture);
             if (running.equals("v1.0.1")) {
-                assertEquals("runs v1.0.1, planned v1.0.0", evidenceOf(found));
+                assertEquals("running v1.0.1, plan specifies v1.0.0", evidenceOf(found));
             } else {
                 assertInstanceOf(ProbeResult.Drifted.class, found);
             }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -82,7 +83,7 @@ class ApplyManifestsStepTest {
         return new ApplyManifestsStep(
                 INFO,
                 context -> List.of(manifest(CONFIG_MAP), manifest(DEPLOYMENT)),
-                (api, context) -> missing,
+                (api, context) -> missing.map(Message::verbatim),
                 ClusterSpecs.servers(1),
                 fixture.ports().withGitOps(gitOps));
     }
@@ -140,7 +141,7 @@ class ApplyManifestsStepTest {
         assertEquals(
                 many.stream().map(manifest -> manifest.ref().toString()).toList(),
                 assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture)).changes().stream()
-                        .map(PlannedChange::subject)
+                        .map(change -> change.subject().english())
                         .toList());
         step.apply(fixture);
         assertEquals(
@@ -200,7 +201,7 @@ class ApplyManifestsStepTest {
         enableAutoSync();
         for (ApplyState applied : List.of(ApplyState.DIFFERENT, ApplyState.FOREIGN)) {
             setState(DEPLOYMENT, applied);
-            assertEquals("2 objects, pods, 1 as in Git", evidenceOf(step().probe(fixture)));
+            assertEquals("2 objects, pods, 1 customized in Git", evidenceOf(step().probe(fixture)));
             step().apply(fixture);
             assertEquals(List.of(), fixture.apis.appliedRefs());
         }
@@ -219,7 +220,7 @@ class ApplyManifestsStepTest {
         missing = Optional.of("no page");
         for (boolean acted : List.of(false, true)) {
             fixture.applyCalled = acted;
-            assertEquals("2 objects, 1 as in Git", evidenceOf(step().probe(fixture)));
+            assertEquals("2 objects, 1 customized in Git", evidenceOf(step().probe(fixture)));
         }
         step().apply(fixture);
         assertEquals(List.of(), fixture.apis.appliedRefs());
@@ -243,10 +244,10 @@ class ApplyManifestsStepTest {
         ApplyManifestsStep step = new ApplyManifestsStep(
                 INFO,
                 context -> List.of(manifest(sealed)),
-                (api, context) -> Optional.of("holds something else"),
+                (api, context) -> Optional.of(Message.verbatim("holds something else")),
                 ClusterSpecs.servers(1),
                 fixture.ports().withGitOps(gitOps));
-        assertEquals(sealed + ", 1 as in Git", evidenceOf(step.probe(fixture)));
+        assertEquals(sealed + ", 1 customized in Git", evidenceOf(step.probe(fixture)));
     }
 
     @Test
@@ -283,7 +284,7 @@ class ApplyManifestsStepTest {
         setState(DEPLOYMENT, ApplyState.DIFFERENT);
         fixture.applyCalled = true;
         assertEquals(
-                "in Git, not in the cluster yet: " + DEPLOYMENT,
+                "committed to Git but not synced yet: " + DEPLOYMENT,
                 reasonOf(ProbeResult.Needed.class, step().probe(fixture)));
         setState(DEPLOYMENT, ApplyState.SAME);
         assertEquals("2 objects, pods", evidenceOf(step().probe(fixture)));
@@ -317,7 +318,7 @@ class ApplyManifestsStepTest {
             assertEquals(List.of(DEPLOYMENT), fixture.apis.appliedRefs());
             setState(DEPLOYMENT, applied);
             gitOps.fileStates.put(DEPLOYMENT, GitOpsRepository.FileState.USER_MODIFIED);
-            assertEquals("2 objects, pods, 1 as in Git", evidenceOf(step().probe(fixture)));
+            assertEquals("2 objects, pods, 1 customized in Git", evidenceOf(step().probe(fixture)));
         }
     }
 
@@ -326,7 +327,7 @@ class ApplyManifestsStepTest {
         setReadyPods(1);
         putWaitingPod("ErrImagePull");
         ProbeResult.Stalled stalled = assertInstanceOf(ProbeResult.Stalled.class, step().probe(fixture));
-        assertEquals(DEPLOYMENT + " 1/2 ready, ErrImagePull x:1", stalled.reason());
+        assertEquals(DEPLOYMENT + " 1/2 ready, ErrImagePull x:1", stalled.reason().english());
         assertEquals(ProblemCode.IMAGE_MISSING, stalled.suspectedCause().code());
         putWaitingPod("ImagePullBackOff");
         assertEquals(
@@ -392,7 +393,7 @@ class ApplyManifestsStepTest {
                                 ClusterSpecs.servers(1),
                                 fixture.ports().withGitOps(gitOps))
                         .probe(fixture));
-        assertTrue(needed.reason().endsWith("ConfigMap c4 and 3 more"), needed.reason());
+        assertTrue(needed.reason().english().endsWith("ConfigMap c4 and 3 more"), needed.reason().english());
         assertEquals(8, needed.changes().size());
     }
 
@@ -403,7 +404,7 @@ class ApplyManifestsStepTest {
                 INFO, manifest(issuer), ClusterSpecs.servers(1), fixture.ports().withGitOps(gitOps));
 
         ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, admission.probe(fixture));
-        assertEquals("failed calling webhook: connect: connection refused", needed.reason());
+        assertEquals("failed calling webhook: connect: connection refused", needed.reason().english());
         assertEquals(List.of(), needed.changes());
         admission.apply(fixture);
         assertEquals(List.of(), fixture.apis.appliedRefs());
@@ -419,6 +420,6 @@ class ApplyManifestsStepTest {
                         .code());
         fixture.apis.intercept((verb, ref) -> {});
         fixture.startDeployment("cert-manager", "cert-manager-webhook");
-        assertEquals("dry run of " + issuer + " admitted", evidenceOf(admission.probe(fixture)));
+        assertEquals("webhook admitted a dry run of " + issuer, evidenceOf(admission.probe(fixture)));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.execution.Engine;
 import dev.hearth.engine.execution.EngineClock;
@@ -96,7 +97,7 @@ class ManifestComparisonBenchTest {
 
         @Override
         public ProbeResult probe(StepContext context) {
-            return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig), "there");
+            return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig), Message.verbatim("there"));
         }
 
         @Override

@@ -67,7 +67,7 @@ class NewerVersionCheckTest {
         setRunningImages("quay.io/argoproj/argocd:v3.1.10", "redis:8.2.1-alpine");
 
         assertEquals(
-                "runs v3.1.10, planned v3.1.9",
+                "running v3.1.10, plan specifies v3.1.9",
                 evidenceOf(step(SERVER, SETTINGS).probe(fixture)));
         assertInstanceOf(ProbeResult.Satisfied.class, step(SETTINGS).probe(fixture));
         fixture.setApplyState(SETTINGS, ApplyState.FOREIGN);

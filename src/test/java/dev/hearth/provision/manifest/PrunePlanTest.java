@@ -26,7 +26,7 @@ class PrunePlanTest {
 
     private List<String> changes() throws Exception {
         return prunePlan().changes().stream()
-                .map(change -> change.verb() + " " + change.subject() + " " + change.target())
+                .map(change -> change.verb() + " " + change.subject().english() + " " + change.target())
                 .toList();
     }
 

@@ -68,7 +68,7 @@ class WriteRecoveryKitStepTest {
         step.apply(cluster);
         assertFalse(step.isLocalPreparation(), "this computer wrote the kit, so a missing file counts");
         ProbeResult.Satisfied verified = assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
-        assertEquals("1/1 sealing keys open a test value, copy at USB stick", verified.evidence());
+        assertEquals("1 sealing key decrypts a test value, backup at USB stick", verified.evidence().message().english());
         Map<String, Secret> kit = kit();
         assertEquals(
                 List.of(
@@ -105,7 +105,7 @@ class WriteRecoveryKitStepTest {
         step.apply(cluster);
         KubernetesManifest renewed = SealedSecretsManifests.key(SealingKeyFixtures.newer());
         cluster.put(renewed);
-        assertEquals("stale: sealing keys 1/2", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
+        assertEquals("recovery kit is outdated: sealing keys (1 of 2 included)", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
         step.apply(cluster);
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
         cluster.remove(renewed.ref());
@@ -141,7 +141,7 @@ class WriteRecoveryKitStepTest {
                 OpenedRecoveryKit.SEALING_KEYS,
                 Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
         cluster.putKit(FILE, PASSPHRASE, broken);
-        assertEquals("stale: sealing keys 0/1", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
+        assertEquals("recovery kit is outdated: sealing keys (0 of 1 included)", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
         broken.put(OpenedRecoveryKit.SEALING_KEYS, Secret.of("- canary: ["));
         cluster.putKit(FILE, PASSPHRASE, broken);
         assertEquals(ProblemCode.KIT_DAMAGED, applyAndProbeFailure(step));
@@ -165,7 +165,7 @@ class WriteRecoveryKitStepTest {
                 account, "Opaque", Map.of(), Map.of("tls.key", Secret.of("canary account"))));
         assertInstanceOf(ProbeResult.Satisfied.class, step("desk").probe(cluster));
         assertEquals(
-                "stale: issuers.yaml",
+                "recovery kit is outdated: issuers.yaml",
                 reasonOf(ProbeResult.Drifted.class, completeStep().probe(cluster)));
         completeStep().apply(cluster);
         assertInstanceOf(ProbeResult.Satisfied.class, completeStep().probe(cluster));
@@ -187,7 +187,7 @@ class WriteRecoveryKitStepTest {
                 Map.of(),
                 Map.of("tls.key", Secret.of("canary authority"))));
         assertEquals(
-                "stale: issuers.yaml",
+                "recovery kit is outdated: issuers.yaml",
                 reasonOf(ProbeResult.Drifted.class, completeStep().probe(cluster)));
         completeStep().apply(cluster);
         assertEquals(
@@ -221,7 +221,7 @@ class WriteRecoveryKitStepTest {
                 "a certificate from the private CA can be reissued");
         cluster.put(certificate(AcmeIssuerManifests.PRODUCTION.name(), "canary first"));
         assertEquals(
-                "stale: certificate.yaml",
+                "recovery kit is outdated: certificate.yaml",
                 reasonOf(ProbeResult.Drifted.class, completeStep().probe(cluster)));
         completeStep().apply(cluster);
         assertEquals(
@@ -273,11 +273,11 @@ class WriteRecoveryKitStepTest {
     void namesStaleSupportingFiles() throws Exception {
         step("desk").apply(cluster);
         assertEquals(
-                "stale: README.txt",
+                "recovery kit is outdated: README.txt",
                 reasonOf(ProbeResult.Drifted.class, step("safe").probe(cluster)));
         cluster.with(OutputKeys.TOKEN, Secret.of("K10aaaa::server:another"));
         assertEquals(
-                "stale: server-token",
+                "recovery kit is outdated: server-token",
                 reasonOf(ProbeResult.Drifted.class, step("desk").probe(cluster)));
     }
 
@@ -285,14 +285,14 @@ class WriteRecoveryKitStepTest {
     void reportsWhenNoCopyLocationIsNoted() throws Exception {
         Step step = step("");
         step.apply(cluster);
-        assertTrue(evidenceOf(step.probe(cluster)).endsWith(", no copy noted"));
+        assertTrue(evidenceOf(step.probe(cluster)).endsWith(", no backup location recorded"));
     }
 
     @Test
     void writesNothingWithMissingOrWrongPassphrase() throws Exception {
         Step step = step("desk");
         cluster.secrets.remove(SecretRef.recoveryPassphrase());
-        assertEquals("absent", step.probe(cluster).summary(), "a deleted kit is not reported as a missing passphrase");
+        assertEquals("recovery kit not written yet", step.probe(cluster).summary().english(), "a deleted kit is not reported as a missing passphrase");
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of(""));
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
@@ -311,7 +311,7 @@ class WriteRecoveryKitStepTest {
         step.apply(cluster);
         step.probe(cluster);
         cluster.secrets.remove(SecretRef.recoveryPassphrase());
-        assertEquals("1/1 sealing keys proved before, unchanged, copy at desk", evidenceOf(step.probe(cluster)));
+        assertEquals("1 sealing key unchanged since the last verification, backup at desk", evidenceOf(step.probe(cluster)));
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         assertEquals(
                 ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the cluster has an additional key");

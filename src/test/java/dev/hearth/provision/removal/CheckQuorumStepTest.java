@@ -13,14 +13,14 @@ class CheckQuorumStepTest {
     @Test
     void comparesFaultToleranceBeforeAndAfter() throws Exception {
         assertEquals("removal-worsens-quorum", probeResult(new RemovalFixture(3), false));
-        assertEquals("2 of 2 voters, 0 may fail", probeResult(new RemovalFixture(3), true));
+        assertEquals("2 of 2 etcd members healthy, tolerates 0 failures", probeResult(new RemovalFixture(3), true));
         assertEquals(
-                "3 of 3 voters, 1 may fail",
+                "3 of 3 etcd members healthy, tolerates 1 failure",
                 probeResult(new RemovalFixture(4), false),
                 "four servers tolerate no more failures than three");
         assertEquals("removal-worsens-quorum", probeResult(new RemovalFixture(5), false));
         assertEquals(
-                "1 of 1 voters, 0 may fail",
+                "1 of 1 etcd member healthy, tolerates 0 failures",
                 probeResult(new RemovalFixture(2), false),
                 "one server tolerates as many failures as two");
     }
@@ -57,9 +57,9 @@ class CheckQuorumStepTest {
     void allowsRemovingDeadOrDeletedServer() throws Exception {
         RemovalFixture dead = new RemovalFixture(3);
         dead.killDepartingNode();
-        assertEquals("2 of 2 voters, 0 may fail", probeResult(dead, false));
+        assertEquals("2 of 2 etcd members healthy, tolerates 0 failures", probeResult(dead, false));
         dead.objects().delete(new ObjectRef("v1", "Node", "", "node3"));
-        assertEquals("2 of 2 voters", probeResult(dead, false));
+        assertEquals("2 of 2 etcd members healthy", probeResult(dead, false));
     }
 
     @Test
@@ -74,7 +74,7 @@ class CheckQuorumStepTest {
             throws ProblemException, InterruptedException {
         NodeRemoval removal = new NodeRemoval(cluster.departingNode(), new AcceptedRisks(accept, false), null);
         return switch (new CheckQuorumStep(cluster.remainingSpec(), removal, cluster.ports()).probe(cluster)) {
-            case ProbeResult.Satisfied satisfied -> satisfied.evidence();
+            case ProbeResult.Satisfied satisfied -> satisfied.evidence().message().english();
             case ProbeResult.Impossible impossible ->
                 impossible.problem().code().id();
             case ProbeResult other -> other.toString();

@@ -17,7 +17,7 @@ class CheckUnplannedNodesStepTest {
     void reportsNodeMissingFromPlan() throws Exception {
         cluster.withFacts(1, "old.unit=k3s active\nold.data=server\n");
         assertEquals(
-                "3 nodes, all in the plan",
+                "3 nodes, none missing from the plan",
                 evidenceOf(new CheckUnplannedNodesStep(cluster.fullSpec(), cluster.ports()).probe(cluster)));
         Problem problem = assertInstanceOf(
                         ProbeResult.Impossible.class,
@@ -30,7 +30,7 @@ class CheckUnplannedNodesStepTest {
     @Test
     void continuesWhenClusterIsUnreachable() throws Exception {
         assertEquals(
-                "no server says which nodes there are: not known beside node1, node2",
+                "could not list the cluster's nodes; only these are known: node1, node2",
                 evidenceOf(new CheckUnplannedNodesStep(cluster.remainingSpec(), cluster.ports()).probe(cluster)));
     }
 }

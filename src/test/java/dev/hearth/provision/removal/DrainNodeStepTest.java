@@ -44,10 +44,10 @@ class DrainNodeStepTest {
         cluster.addPod("web", "ReplicaSet", ", volumes: [{name: tmp, configMap: {name: web}}]", "Running");
         ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster));
         assertEquals(
-                List.of("for good: Pod apps/scratch, emptyDir", "for good: Pod apps/bare, no controller"),
+                List.of("Pod apps/scratch, emptyDir (lost permanently)", "Pod apps/bare, no controller (lost permanently)"),
                 needed.changes().stream()
-                        .map(PlannedChange::subject)
-                        .filter(subject -> subject.startsWith("for good"))
+                        .map(change -> change.subject().english())
+                        .filter(subject -> subject.endsWith("(lost permanently)"))
                         .toList());
         assertTrue(!isCordoned() && evicted().isEmpty(), "a probe changes nothing");
     }

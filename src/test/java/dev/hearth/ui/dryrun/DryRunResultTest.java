@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -41,7 +44,7 @@ class DryRunResultTest {
             result = result.with(
                     new RunEvent.StepWouldAct(
                             StepId.of(step),
-                            "absent",
+                            Message.verbatim("absent"),
                             List.of(new PlannedChange(PlannedChange.Verb.WRITE, step, target)),
                             false),
                     prepared);
@@ -55,7 +58,7 @@ class DryRunResultTest {
         assertEquals(
                 List.of("node2/upload-k3s", "node2/config"),
                 result.changes().get("node2").get("k3s").stream()
-                        .map(PlannedChange::subject)
+                        .map(change -> change.subject().english())
                         .toList());
     }
 
@@ -68,10 +71,10 @@ class DryRunResultTest {
                                 .spec())
                         .orElseThrow());
         DryRunResult fresh = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), ""), prepared)
-                .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), ""), prepared);
+                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), Evidence.NONE), prepared)
+                .with(new RunEvent.StepSatisfied(StepId.of("desktop/download-k3s"), Evidence.NONE), prepared);
         assertFalse(fresh.isInstallStarted());
-        assertTrue(fresh.with(new RunEvent.StepSatisfied(StepId.of("node2/install"), ""), prepared)
+        assertTrue(fresh.with(new RunEvent.StepSatisfied(StepId.of("node2/install"), Evidence.NONE), prepared)
                 .isInstallStarted());
     }
 
@@ -83,25 +86,30 @@ class DryRunResultTest {
                 .plan(Optional.ofNullable(ClusterDraftValidator.validate(UiSamples.draft())
                                 .spec())
                         .orElseThrow());
-        Map<StepId, String> before = new java.util.HashMap<>();
+        Map<StepId, Evidence> before = new java.util.HashMap<>();
         prepared.spec()
                 .nodes()
                 .forEach(node -> before.put(
                         StepId.of(node.name() + "/connect"),
-                        "ssh " + node.access().destination()));
+                        Evidence.of(
+                                Message.EMPTY,
+                                new StepFact.SshConnection(node.access().destination()))));
         DryRunResult connectedOnly = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(StepId.of("node2/connect"), "ssh admin@192.168.1.12"), prepared);
+                .with(
+                        new RunEvent.StepSatisfied(
+                                StepId.of("node2/connect"), Evidence.of(Message.verbatim("ssh admin@192.168.1.12"))),
+                        prepared);
         assertTrue(
                 new ResumedBuild(before, Optional.empty()).usesSameMachines(prepared.spec()),
                 "before anybody has looked");
         assertTrue(new ResumedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
         assertFalse(new ResumedBuild(Map.of(), Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
-        before.put(StepId.of("node2/install"), "");
+        before.put(StepId.of("node2/install"), Evidence.NONE);
         assertFalse(new ResumedBuild(before, Optional.of(connectedOnly)).usesSameMachines(prepared.spec()));
         assertTrue(new ResumedBuild(
                         before,
                         Optional.of(connectedOnly.with(
-                                new RunEvent.StepSatisfied(StepId.of("node2/config"), ""), prepared)))
+                                new RunEvent.StepSatisfied(StepId.of("node2/config"), Evidence.NONE), prepared)))
                 .usesSameMachines(prepared.spec()));
     }
 
@@ -129,14 +137,19 @@ class DryRunResultTest {
                 .orElseThrow();
         PreparedPlan prepared = new FakeAdapters().useCases().buildCluster().plan(spec);
         assertEquals(
-                Optional.of("until 2027-01-01"),
+                Optional.of(Evidence.of(Message.verbatim("until 2027-01-01"))),
                 DryRunResult.empty()
-                        .with(new RunEvent.StepSatisfied(CERTIFICATE, "until 2027-01-01"), prepared)
+                        .with(
+                                new RunEvent.StepSatisfied(
+                                        CERTIFICATE, Evidence.of(Message.verbatim("until 2027-01-01"))),
+                                prepared)
                         .evidence(AcmeRateLimitText.CERTIFICATE_STEP));
         assertEquals(
                 Optional.empty(),
                 DryRunResult.empty()
-                        .with(new RunEvent.StepWouldAct(CERTIFICATE, "absent", List.of(), false), prepared)
+                        .with(
+                                new RunEvent.StepWouldAct(CERTIFICATE, Message.verbatim("absent"), List.of(), false),
+                                prepared)
                         .evidence(AcmeRateLimitText.CERTIFICATE_STEP));
     }
 }

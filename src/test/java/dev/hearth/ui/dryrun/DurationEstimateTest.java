@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Edge;
@@ -52,7 +54,7 @@ class DurationEstimateTest {
     private record StubStep(StepInfo info) implements Step {
         @Override
         public ProbeResult probe(StepContext context) {
-            return ProbeResult.satisfied("");
+            return ProbeResult.satisfied(Message.EMPTY);
         }
 
         @Override
@@ -127,8 +129,8 @@ class DurationEstimateTest {
                 : Optional.empty());
         PreparedPlan prepared = prepared(withHistory, false);
         DryRunResult dryRun = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(CERTIFICATE, "there"), prepared)
-                .with(new RunEvent.StepSatisfied(DOWNLOAD, "there"), prepared);
+                .with(new RunEvent.StepSatisfied(CERTIFICATE, Evidence.of(Message.verbatim("there"))), prepared)
+                .with(new RunEvent.StepSatisfied(DOWNLOAD, Evidence.of(Message.verbatim("there"))), prepared);
         assertEquals(
                 new DurationEstimate(range(40, 60), range(0, 0), 1, 1, 3),
                 DurationEstimate.of(prepared, dryRun, Optional.empty()));
@@ -138,8 +140,8 @@ class DurationEstimateTest {
     void estimatesDownloadsFromConnectionSpeed() {
         PreparedPlan prepared = prepared(plan, false);
         DryRunResult dryRun = DryRunResult.empty()
-                .with(new RunEvent.StepSatisfied(START, "there"), prepared)
-                .with(new RunEvent.StepSatisfied(CERTIFICATE, "there"), prepared);
+                .with(new RunEvent.StepSatisfied(START, Evidence.of(Message.verbatim("there"))), prepared)
+                .with(new RunEvent.StepSatisfied(CERTIFICATE, Evidence.of(Message.verbatim("there"))), prepared);
         assertEquals(
                 range(8, 15),
                 DurationEstimate.of(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
+import dev.hearth.domain.message.Message;
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.UseCases;
 import dev.hearth.application.WatchNodes;
@@ -67,7 +68,7 @@ public final class DeterministicAdapters extends ForwardingAdapters {
         @Override
         public ProbeResult probe(StepContext context) throws ProblemException, InterruptedException {
             if (SPECULATIVE_PROBE_THREAD.equals(Thread.currentThread().getName())) {
-                return ProbeResult.needed("not its turn");
+                return ProbeResult.needed(Message.verbatim("not its turn"));
             }
             clock.sleep(Duration.ZERO);
             return step.probe(context);

@@ -3,6 +3,8 @@ package dev.hearth.ui.testing;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Edge;
@@ -93,12 +95,13 @@ final class FakeSteps {
             List<PlannedChange> changes = ((StubStep) step).changes();
             events.add(new RunEvent.StepProbing(id));
             if (changes.isEmpty()) {
-                events.add(new RunEvent.StepSatisfied(id, "as planned"));
+                events.add(new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned"))));
             } else if (mode == RunEvent.Mode.DRY_RUN) {
-                events.add(new RunEvent.StepWouldAct(id, "missing", changes, false));
+                events.add(new RunEvent.StepWouldAct(id, Message.verbatim("missing"), changes, false));
             } else {
-                events.add(new RunEvent.StepActing(id, 1, "missing", changes));
-                events.add(new RunEvent.StepDone(id, "as planned", Duration.ofSeconds(2)));
+                events.add(new RunEvent.StepActing(id, 1, Message.verbatim("missing"), changes));
+                events.add(
+                        new RunEvent.StepDone(id, Evidence.of(Message.verbatim("as planned")), Duration.ofSeconds(2)));
             }
         }
         events.add(new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ofSeconds(72)));
@@ -124,8 +127,8 @@ final class FakeSteps {
                         id.equals(plan.steps().getLast().info().id())
                                 ? new RunEvent.StepFailed(id, problem)
                                 : newest.equals(step.info().node()) && !changes.isEmpty()
-                                        ? new RunEvent.StepWouldAct(id, "missing", changes, false)
-                                        : new RunEvent.StepSatisfied(id, "as planned"));
+                                        ? new RunEvent.StepWouldAct(id, Message.verbatim("missing"), changes, false)
+                                        : new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned"))));
             }
             events.add(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.ofSeconds(2)));
             return events;
@@ -142,7 +145,7 @@ final class FakeSteps {
                     id.value().endsWith("/connect")
                             ? new RunEvent.StepFailed(id, problem)
                             : id.value().startsWith("download")
-                                    ? new RunEvent.StepSatisfied(id, "as planned")
+                                    ? new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned")))
                                     : new RunEvent.StepSkipped(id, connectStep));
         }
         events.add(new RunEvent.RunEnded(RunEvent.Outcome.FAILED, Duration.ofSeconds(2)));
@@ -166,7 +169,7 @@ final class FakeSteps {
     private record StubStep(StepInfo info, List<PlannedChange> changes) implements Step {
         @Override
         public ProbeResult probe(StepContext context) {
-            return ProbeResult.satisfied("as planned");
+            return ProbeResult.satisfied(Message.verbatim("as planned"));
         }
 
         @Override

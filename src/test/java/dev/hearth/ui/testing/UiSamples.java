@@ -3,6 +3,7 @@ package dev.hearth.ui.testing;
 
 import dev.hearth.domain.cluster.AdoptionResult;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.network.DhcpLease;
 import dev.hearth.domain.network.DiscoveredDevice;
 import dev.hearth.domain.network.Ipv4;
@@ -55,7 +56,8 @@ public final class UiSamples {
                 new JournalEntry(
                         2,
                         startedAt.plusSeconds(9),
-                        new RunEvent.StepActing(StepId.of("node1/upload-k3s"), 1, "missing", List.of())));
+                        new RunEvent.StepActing(
+                                StepId.of("node1/upload-k3s"), 1, Message.verbatim("missing"), List.of())));
     }
 
     /** Returns the import result for a cluster that Hearth did not create. */

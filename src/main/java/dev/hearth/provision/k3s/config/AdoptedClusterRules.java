@@ -3,6 +3,7 @@ package dev.hearth.provision.k3s.config;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -140,7 +141,8 @@ public final class AdoptedClusterRules {
                 && !written.satisfies(NodeConfigs.KUBECONFIG_MODE, planned);
     }
 
-    public static Problem nodeOfflineProblem(NodeSpec node, String found) {
-        return Problem.blocking(ProblemCode.ADOPTED_NODE_AWAY, Map.of("node", node.name(), "found", found));
+    public static Problem nodeOfflineProblem(NodeSpec node, Message found) {
+        return Problem.blocking(ProblemCode.ADOPTED_NODE_AWAY, Map.of("node", node.name()))
+                .withArg("found", found);
     }
 }

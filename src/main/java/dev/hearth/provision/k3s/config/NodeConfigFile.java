@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.k3s.config;
 
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.plan.PlannedChange;
@@ -30,8 +31,7 @@ public final class NodeConfigFile {
         if (!userSettings.isEmpty()) {
             changes.add(new PlannedChange(
                     PlannedChange.Verb.REMOVE,
-                    String.join(", ", userSettings) + " in " + K3sPaths.CONFIG + "; own settings belong in "
-                            + K3sPaths.CONFIG_DROP_IN_DIR,
+                    MessageKey.CUSTOM_SETTINGS.of(userSettings, K3sPaths.CONFIG, K3sPaths.CONFIG_DROP_IN_DIR),
                     node));
         }
         return changes;

@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.run.OperationType;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.i18n.ProblemText;
@@ -145,8 +146,9 @@ public final class ClusterPage implements WizardPage {
                         model.labels(),
                         new LaneLayout());
                 graphView.setOnSelected(model::select);
-                graphView.setEvidence(step ->
-                        shownStatus.map(value -> value.step(step).evidence()).orElse(""));
+                graphView.setEvidence(step -> shownStatus
+                        .map(value -> value.step(step).evidence().message())
+                        .orElse(Message.EMPTY));
                 graphContainer.getChildren().setAll(graphView);
                 graph = Optional.of(graphView);
             }

@@ -2,6 +2,9 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.platform.GitOwnershipMarker;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -200,10 +203,10 @@ final class ClusterStatus {
     private static StepState syntheticState(StepStatus status, String evidence, @Nullable Problem problem) {
         return new StepState(
                 status,
-                new Work(0, "", List.of(), false, ""),
-                new Progress(0, ""),
-                new Poll(0, "", "", Duration.ZERO),
-                evidence,
+                new Work(0, Message.EMPTY, List.of(), false, ""),
+                new Progress(0, Message.EMPTY),
+                new Poll(0, Message.EMPTY, Message.EMPTY, Duration.ZERO),
+                Evidence.of(Message.verbatim(evidence)),
                 problem,
                 null,
                 null,
@@ -241,7 +244,8 @@ final class ClusterStatus {
     /** Returns the user-owned files in Git whose images are older than planned. */
     Optional<String> findOutdatedUserFiles() {
         return states.stream()
-                .flatMap(state -> GitOwnershipMarker.findImageDrift(state.evidence()).stream())
+                .flatMap(state -> state.evidence().find(StepFact.ImageDrift.class).stream())
+                .map(StepFact.ImageDrift::files)
                 .findFirst();
     }
 

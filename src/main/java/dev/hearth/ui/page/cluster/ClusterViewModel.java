@@ -374,7 +374,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
                         state,
                         ordinal,
                         context.clock().instant(),
-                        step -> current.step(step).evidence());
+                        step -> current.step(step).evidence().message());
         return current.findMissingSecret(ordinal)
                 .filter(problem -> state.problem().isEmpty())
                 .map(problem -> ProblemText.of(problem, labels.texts()))

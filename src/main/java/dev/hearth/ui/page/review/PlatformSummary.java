@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.platform.AcmeServers;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.ExternalServiceSpec;
@@ -37,7 +38,7 @@ final class PlatformSummary {
      *
      * @param existingCertificate the evidence of an existing certificate that is kept
      */
-    List<Row> rows(ClusterSpec spec, Optional<String> existingCertificate) {
+    List<Row> rows(ClusterSpec spec, Optional<Message> existingCertificate) {
         PlatformSpec platform = spec.platform();
         if (platform == null) {
             return List.of();

@@ -2,6 +2,7 @@
 package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.message.Evidence;
 import dev.hearth.i18n.AcmeRateLimitText;
 import dev.hearth.i18n.QuorumText;
 import dev.hearth.i18n.Texts;
@@ -55,7 +56,11 @@ final class ReviewSidebar extends CachingVBox {
                     .setAll(shownQuorum.stream().map(this::quorumRow).toList());
         }
         platform.show(model.spec()
-                .map(spec -> facts.rows(spec, state.dryRun().evidence(AcmeRateLimitText.CERTIFICATE_STEP)))
+                .map(spec -> facts.rows(
+                        spec,
+                        state.dryRun()
+                                .evidence(AcmeRateLimitText.CERTIFICATE_STEP)
+                                .map(Evidence::message)))
                 .orElse(List.of()));
         List<String> lines = new UnchangedItemsText(texts).lines(model.spec(), state);
         if (!lines.equals(shownUnchanged)) {

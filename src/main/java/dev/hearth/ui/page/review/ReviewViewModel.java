@@ -10,6 +10,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -374,12 +375,15 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
      */
     static List<ReleaseFile> requiredDownloads(PreparedPlan prepared, DryRunResult dryRun) {
         Releases releases = prepared.releases();
-        String downloadEvidence = dryRun.evidence("desktop/download-k3s").orElse("");
+        List<String> cachedArchitectures = dryRun.evidence("desktop/download-k3s")
+                .flatMap(evidence -> evidence.find(StepFact.CachedBinaries.class))
+                .map(StepFact.CachedBinaries::architectures)
+                .orElse(List.of());
         List<ReleaseFile> required = new ArrayList<>(List.of(releases.k3s().installer()));
         releases.k3s().binary().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .filter(binary -> dryRun.downloads().contains(binary.getValue().name())
-                        || downloadEvidence.contains(binary.getKey().id()))
+                        || cachedArchitectures.contains(binary.getKey().id()))
                 .map(Map.Entry::getValue)
                 .forEach(required::add);
         Optional.ofNullable(prepared.spec().platform())

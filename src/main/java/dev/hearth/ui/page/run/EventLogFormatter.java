@@ -3,6 +3,7 @@ package dev.hearth.ui.page.run;
 
 import dev.hearth.application.run.LogLevel;
 import dev.hearth.application.run.LogLine;
+import dev.hearth.domain.message.Message;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
@@ -11,7 +12,7 @@ import dev.hearth.i18n.ProblemText;
 import dev.hearth.ui.graph.PlanLabels;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Formats each run event as a log line. Probes, polls and progress updates produce none. */
 final class EventLogFormatter {
@@ -25,7 +26,7 @@ final class EventLogFormatter {
         LogLevel level = entry.event() instanceof RunEvent.StepFailed || entry.event() instanceof RunEvent.RunProblem
                 ? LogLevel.PROBLEM
                 : LogLevel.EVENT;
-        return text(entry.event(), "", fact -> fact)
+        return text(entry.event(), "", Message::english)
                 .map(text -> entry.event() instanceof RunEvent.StepEvent stepEvent
                         ? LogLine.of(entry.at(), stepEvent.step(), level, text, plan)
                         : new LogLine(entry.at(), "", "", level, text))
@@ -40,7 +41,7 @@ final class EventLogFormatter {
      *     pane
      * @param translator translates evidence
      */
-    private Optional<String> text(RunEvent event, String step, UnaryOperator<String> translator) {
+    private Optional<String> text(RunEvent event, String step, Function<Message, String> translator) {
         return switch (event) {
             case RunEvent.StepActing e ->
                 stepText(
@@ -49,8 +50,13 @@ final class EventLogFormatter {
                         e.attempt() == 1
                                 ? translator.apply(e.reason())
                                 : translator.apply(e.reason()) + " #" + e.attempt());
-            case RunEvent.StepSatisfied e -> stepText(step, StepStatus.SATISFIED, translator.apply(e.evidence()));
-            case RunEvent.StepDone e -> stepText(step, StepStatus.DONE, translator.apply(e.evidence()));
+            case RunEvent.StepSatisfied e ->
+                stepText(
+                        step,
+                        StepStatus.SATISFIED,
+                        translator.apply(e.evidence().message()));
+            case RunEvent.StepDone e ->
+                stepText(step, StepStatus.DONE, translator.apply(e.evidence().message()));
             case RunEvent.StepFailed e -> stepText(step, StepStatus.FAILED, failureText(e));
             case RunEvent.StepSkipped e ->
                 stepText(step, StepStatus.SKIPPED, e.rootFailure().value());

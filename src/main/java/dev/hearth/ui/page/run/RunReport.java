@@ -79,7 +79,7 @@ record RunReport(String name, String text) {
                     .append(' ')
                     .append(line.step())
                     .append(' ')
-                    .append(line.original())
+                    .append(line.original().english())
                     .append('\n');
         }
         return new RunReport("hearth-" + prepared.spec().name() + "-report.txt", report.toString());
@@ -91,14 +91,15 @@ record RunReport(String name, String text) {
 
     private static String formatStep(String id, StepState state, List<Preflight.Finding> causes) {
         StringBuilder text = new StringBuilder("%-10s %s%n".formatted(state.status(), id));
-        appendLine(text, "evidence", state.evidence());
-        appendLine(text, "why", state.work().reason());
+        appendLine(text, "evidence", state.evidence().message().english());
+        appendLine(text, "why", state.work().reason().english());
         appendLine(
                 text,
                 "polled",
                 state.poll().probeCount() == 0
                         ? ""
-                        : state.poll().pollTarget() + " -> " + state.poll().status());
+                        : state.poll().pollTarget().english() + " -> "
+                                + state.poll().status().english());
         state.problem().ifPresent(problem -> appendProblem(text, "problem", problem));
         causes.stream()
                 .map(Preflight.Finding::problem)

@@ -5,6 +5,7 @@ import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.RunPlan;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -211,7 +212,7 @@ public final class RunViewModel implements PageModel {
                     prepared,
                     prepared.operation().mode(),
                     entry -> inbox.accept(new RunUpdate.Happened(entry)),
-                    line -> inbox.accept(new RunUpdate.OutputLine(line.withText(labels.evidence(line.text())))));
+                    line -> inbox.accept(new RunUpdate.OutputLine(line.withText(labels.evidence(line.original())))));
         } catch (ProblemException e) {
             phase.set(RunPhase.FAILED);
             showNotice(e.problem());
@@ -389,9 +390,9 @@ public final class RunViewModel implements PageModel {
         return Objects.requireNonNull(state).step(ordinal);
     }
 
-    /** Returns the step's evidence, or an empty string if there is none. */
-    String evidence(int ordinal) {
-        return state == null ? "" : state.step(ordinal).evidence();
+    /** Returns the step's evidence, or an empty message if there is none. */
+    Message evidence(int ordinal) {
+        return state == null ? Message.EMPTY : state.step(ordinal).evidence().message();
     }
 
     Optional<Plan> steps() {

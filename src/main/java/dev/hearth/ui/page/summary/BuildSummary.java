@@ -4,6 +4,8 @@ package dev.hearth.ui.page.summary;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
@@ -12,12 +14,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -35,7 +34,6 @@ record BuildSummary(
         WebUiLinks webUis,
         List<ClusterMember> members,
         Duration duration) {
-    private static final Pattern CONDITION = Pattern.compile("(\\w+)=(\\w+)");
 
     BuildSummary {
         verifications = List.copyOf(verifications);
@@ -43,7 +41,7 @@ record BuildSummary(
     }
 
     /** A step's evidence and the time at which it was recorded. */
-    record Observation(String evidence, Instant at) {}
+    record Observation(Evidence evidence, Instant at) {}
 
     /**
      * The result for one item.
@@ -58,7 +56,8 @@ record BuildSummary(
             Map<String, String> conditions = Stream.of("ready", "join-server", "join-agent")
                     .map(step -> findObservation(run, StepId.of(node.name() + "/" + step)))
                     .flatMap(Optional::stream)
-                    .map(result -> parseConditions(result.evidence()))
+                    .flatMap(result -> result.evidence().find(StepFact.NodeConditions.class).stream())
+                    .map(StepFact.NodeConditions::conditions)
                     .findFirst()
                     .orElse(Map.of());
             members.add(ClusterMember.of(node, conditions));
@@ -83,14 +82,6 @@ record BuildSummary(
     }
 
     /** Parses evidence such as {@code Ready=True EtcdIsVoter=True} into a map by condition name. */
-    private static Map<String, String> parseConditions(String evidence) {
-        Map<String, String> conditions = new HashMap<>();
-        for (Matcher matcher = CONDITION.matcher(evidence); matcher.find(); ) {
-            conditions.put(matcher.group(1), matcher.group(2));
-        }
-        return conditions;
-    }
-
     Optional<Observation> observationOf(VerificationItem item) {
         return verifications.stream()
                 .filter(each -> each.item() == item)

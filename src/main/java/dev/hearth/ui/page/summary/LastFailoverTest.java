@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The result of a cluster's last failover test.
@@ -17,7 +16,6 @@ import java.util.regex.Pattern;
  */
 record LastFailoverTest(Instant at, String seconds) {
     private static final StepId FAILOVER = StepId.of("cluster/failover");
-    private static final Pattern DOWNTIME = Pattern.compile("silent ([0-9.]+) s");
 
     /**
      * Finds the last completed failover test, if there is one.
@@ -29,11 +27,9 @@ record LastFailoverTest(Instant at, String seconds) {
                 .filter(entry -> entry.event() instanceof RunEvent.StepDone done
                         && done.step().equals(FAILOVER))
                 .findFirst()
-                .flatMap(entry -> {
-                    Matcher matcher = DOWNTIME.matcher(((RunEvent.StepDone) entry.event()).evidence());
-                    return matcher.find()
-                            ? Optional.of(new LastFailoverTest(entry.at(), matcher.group(1)))
-                            : Optional.empty();
-                });
+                .flatMap(entry -> ((RunEvent.StepDone) entry.event())
+                        .evidence()
+                        .find(StepFact.Failover.class)
+                        .map(failover -> new LastFailoverTest(entry.at(), failover.seconds())));
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
-import dev.hearth.i18n.EvidenceText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.Card;
@@ -59,7 +58,7 @@ final class VerificationCard extends CachingVBox {
         String title = texts.get("done.proof." + verification.item().id());
         String evidenceText = verification
                 .observation()
-                .map(observation -> EvidenceText.of(observation.evidence(), texts))
+                .map(observation -> texts.get(observation.evidence().message()))
                 .orElseGet(() -> texts.get("done.unseen"));
         Label evidence = Labels.wrapping(evidenceText, verified ? "h-mono" : "h-muted", "h-small");
         evidence.setId("done-proof-" + verification.item().id());

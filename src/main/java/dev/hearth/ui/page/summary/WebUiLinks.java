@@ -84,6 +84,7 @@ record WebUiLinks(List<Link> links, boolean privateCa) {
         return run.step(step)
                 .filter(state -> state.status().isReady())
                 .flatMap(state -> run.plan().ordinal(step))
-                .map(ordinal -> run.plan().info(ordinal).retryPolicy().pollTarget());
+                .map(ordinal ->
+                        run.plan().info(ordinal).retryPolicy().pollTarget().english());
     }
 }

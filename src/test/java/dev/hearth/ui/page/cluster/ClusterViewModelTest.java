@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -181,7 +183,7 @@ class ClusterViewModelTest {
         fake.advanceTime(Duration.ofSeconds(30));
         fake.emit(new RunEvent.RunStarted(fake.prepared.plan().fingerprint(), RunEvent.Mode.DRY_RUN, fake.stepIds()));
         fake.emit(new RunEvent.StepProbing(StepId.of("node1/connect")));
-        fake.emit(new RunEvent.StepSatisfied(StepId.of("node1/connect"), "ssh"));
+        fake.emit(new RunEvent.StepSatisfied(StepId.of("node1/connect"), Evidence.of(Message.verbatim("ssh"))));
         assertEquals(StepStatus.WAITING, status("node1/config"));
         assertTrue(model.statusProperty().getValue().orElseThrow().isInSync());
     }

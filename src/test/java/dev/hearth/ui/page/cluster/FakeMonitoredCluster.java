@@ -35,6 +35,8 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.ValidationResult;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
@@ -412,7 +414,8 @@ final class FakeMonitoredCluster {
         emit(new RunEvent.RunStarted(prepared.plan().fingerprint(), RunEvent.Mode.DRY_RUN, stepIds()));
         for (StepId id : stepIds()) {
             emit(new RunEvent.StepProbing(id));
-            emit(overrides.getOrDefault(id.value(), new RunEvent.StepSatisfied(id, "as planned")));
+            emit(overrides.getOrDefault(
+                    id.value(), new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("as planned")))));
         }
         emit(new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ofSeconds(4)));
     }
@@ -432,7 +435,7 @@ final class FakeMonitoredCluster {
     static RunEvent drifted(String id, String node) {
         return new RunEvent.StepWouldAct(
                 StepId.of(id),
-                "other",
+                Message.verbatim("other"),
                 List.of(new PlannedChange(PlannedChange.Verb.WRITE, "/etc/rancher/k3s/config.yaml", node)),
                 true);
     }

@@ -12,6 +12,7 @@ import dev.hearth.domain.cluster.ClusterDraft.Route53;
 import dev.hearth.domain.cluster.ClusterDraft.Service;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Message;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.List;
@@ -33,7 +34,7 @@ class PlatformSummaryTest {
                                 .spec())
                 .orElseThrow();
         return new PlatformSummary(texts)
-                .rows(spec, existingCertificate).stream()
+                .rows(spec, existingCertificate.map(Message::verbatim)).stream()
                         .filter(row -> row.key().equals(key))
                         .map(PlatformSummary.Row::text)
                         .findFirst()

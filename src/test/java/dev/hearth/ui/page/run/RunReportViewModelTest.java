@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.LogLine;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.steps.StepDetail.Fact;
@@ -62,24 +64,24 @@ class RunReportViewModelTest {
                 .run(scenario.draft, Texts.forLocale(Locale.GERMAN), scenario::now, new DirectRelay());
         german.onEnter();
         scenario.start()
-                .logOutput("node1/config", "restart k3s on node1")
-                .satisfyStep("cluster/vip", "192.168.5.200 pong from node1");
+                .logOutput("node1/config", MessageKey.RESTARTING_UNIT.of("k3s", "node1"))
+                .satisfyStep("cluster/vip", Evidence.of(MessageKey.VIP_HOLDER.of("192.168.5.200", "node1")));
         assertEquals(
-                List.of("startet k3s auf node1 neu", "Aktuell cluster/vip: 192.168.5.200 pong von node1"),
+                List.of("k3s wird auf node1 neu gestartet", "Aktuell cluster/vip: VIP 192.168.5.200 auf node1"),
                 german.log().all().stream().skip(1).map(LogLine::text).toList());
         german.select(scenario.ordinal("cluster/vip"));
         assertTrue(german.detailProperty()
                 .getValue()
                 .orElseThrow()
                 .facts()
-                .contains(new Fact("evidence", "192.168.5.200 pong von node1", true)));
+                .contains(new Fact("evidence", "VIP 192.168.5.200 auf node1", true)));
         String report = german.report(step -> List.of()).orElseThrow().text();
         assertTrue(
-                report.contains("evidence: 192.168.5.200 pong from node1")
-                        && report.contains(": 192.168.5.200 pong from node1\n")
-                        && report.contains("restart k3s on node1"),
+                report.contains("evidence: VIP 192.168.5.200 on node1")
+                        && report.contains(": VIP 192.168.5.200 on node1\n")
+                        && report.contains("restarting k3s on node1"),
                 report);
-        assertFalse(report.contains("pong von") || report.contains("startet"), report);
+        assertFalse(report.contains("auf node1") || report.contains("startet"), report);
     }
 
     @Test

@@ -9,7 +9,9 @@ import dev.hearth.application.run.LogLevel;
 import dev.hearth.application.run.LogLine;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.domain.cluster.ClusterDraft;
-import dev.hearth.domain.cluster.UnreachableNodeEvidence;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
@@ -331,7 +333,11 @@ class RunViewModelIT {
     @Test
     void warnsThatUnreachableRemovedNodeMayReturn() {
         model.onEnter();
-        scenario.start().satisfyStep("node2/connect", UnreachableNodeEvidence.format("node2"));
+        scenario.start()
+                .satisfyStep(
+                        "node2/connect",
+                        Evidence.of(
+                                MessageKey.K3S_STILL_INSTALLED.of("node2"), new StepFact.K3sLeftInstalled("node2")));
         scenario.end(RunEvent.Outcome.READY);
         assertTrue(
                 model.activityProperty().get().endsWith(texts.get("removal.returns", Map.of("node", "node2"))),

@@ -19,6 +19,9 @@ import dev.hearth.domain.cluster.PreflightDecisions;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.cluster.StepOrder;
 import dev.hearth.domain.cluster.ValidationResult;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.network.AddressPlan;
 import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.network.Cidr;
@@ -108,6 +111,7 @@ public final class ScriptedRun {
                                 Severity.BLOCKING,
                                 FieldPath.of("name"),
                                 Map.of("field", "name"),
+                                Map.of(),
                                 "",
                                 RetryHint.AFTER_FIX))),
                 ClusterDraft.empty());
@@ -245,6 +249,10 @@ public final class ScriptedRun {
     }
 
     ScriptedRun logOutput(String step, String text) {
+        return logOutput(step, Message.verbatim(text));
+    }
+
+    ScriptedRun logOutput(String step, Message text) {
         log.accept(LogLine.output(now, StepId.of(step), text, plan()));
         return this;
     }
@@ -262,10 +270,17 @@ public final class ScriptedRun {
     }
 
     ScriptedRun applyStep(String id, String evidence) {
+        return applyStep(id, Evidence.of(Message.verbatim(evidence)));
+    }
+
+    ScriptedRun applyStep(String id, Evidence evidence) {
         StepId step = StepId.of(id);
         emit(new RunEvent.StepProbing(step))
                 .emit(new RunEvent.StepActing(
-                        step, 1, "absent", List.of(new PlannedChange(PlannedChange.Verb.CREATE, id, "cluster"))));
+                        step,
+                        1,
+                        Message.verbatim("absent"),
+                        List.of(new PlannedChange(PlannedChange.Verb.CREATE, id, "cluster"))));
         return advanceSeconds(2)
                 .logOutput(id, "$ sudo install -m 0755 /var/tmp/hearth/" + id.replace('/', '-') + " /usr/local/bin")
                 .advanceSeconds(1)
@@ -273,6 +288,16 @@ public final class ScriptedRun {
     }
 
     ScriptedRun satisfyStep(String id, String evidence) {
+        return satisfyStep(id, Evidence.of(Message.verbatim(evidence)));
+    }
+
+    private static Evidence etcdMemberReady() {
+        return Evidence.of(
+                Message.verbatim("Ready=True EtcdIsVoter=True"),
+                new StepFact.NodeConditions(Map.of("Ready", "True", "EtcdIsVoter", "True")));
+    }
+
+    ScriptedRun satisfyStep(String id, Evidence evidence) {
         return emit(new RunEvent.StepProbing(StepId.of(id))).emit(new RunEvent.StepSatisfied(StepId.of(id), evidence));
     }
 
@@ -284,7 +309,7 @@ public final class ScriptedRun {
             if (id.startsWith("desktop/download")) {
                 satisfyStep(id, "sha256 3f1c09aa41be");
             } else if (id.equals("node1/ready")) {
-                applyStep(id, "Ready=True EtcdIsVoter=True");
+                applyStep(id, etcdMemberReady());
             } else if (id.equals("cluster/vip")) {
                 applyStep(id, "192.168.5.200 pong from node1");
             } else if (id.equals("desktop/kubeconfig")) {
@@ -302,7 +327,7 @@ public final class ScriptedRun {
                 .emit(new RunEvent.StepActing(
                         step,
                         1,
-                        "Node absent",
+                        Message.verbatim("Node absent"),
                         List.of(
                                 new PlannedChange(PlannedChange.Verb.JOIN, id, id.substring(0, id.indexOf('/'))),
                                 new PlannedChange(
@@ -313,8 +338,8 @@ public final class ScriptedRun {
                     .emit(new RunEvent.StepVerifying(
                             step,
                             i,
-                            "Node " + id.substring(0, id.indexOf('/')),
-                            "Ready=True EtcdIsVoter=False",
+                            Message.verbatim("Node " + id.substring(0, id.indexOf('/'))),
+                            Message.verbatim("Ready=True EtcdIsVoter=False"),
                             Duration.ofSeconds(2L * i)));
         }
         return this;
@@ -326,8 +351,8 @@ public final class ScriptedRun {
                 .emit(new RunEvent.StepVerifying(
                         StepId.of(id),
                         poll,
-                        "Node " + id.substring(0, id.indexOf('/')),
-                        "0/1 ready",
+                        Message.verbatim("Node " + id.substring(0, id.indexOf('/'))),
+                        Message.verbatim("0/1 ready"),
                         Duration.ofSeconds(poll),
                         suspect));
     }
@@ -348,6 +373,7 @@ public final class ScriptedRun {
                                 "Ready=False EtcdIsVoter=False",
                                 "limit",
                                 "5:00"),
+                        Map.of(),
                         "x509: certificate is valid for 10.43.0.1, 127.0.0.1, not 192.168.5.200",
                         RetryHint.AFTER_FIX)));
     }
@@ -370,9 +396,7 @@ public final class ScriptedRun {
         for (int i = 0; i < plan().size(); i++) {
             String id = plan().info(i).id().value();
             if (id.contains("join")) {
-                startJoin(id, 8)
-                        .emit(new RunEvent.StepDone(
-                                StepId.of(id), "Ready=True EtcdIsVoter=True", Duration.ofSeconds(20)));
+                startJoin(id, 8).emit(new RunEvent.StepDone(StepId.of(id), etcdMemberReady(), Duration.ofSeconds(20)));
             }
         }
         return satisfyStep("cluster/verify", "3 Ready, 3 voters, VIP 192.168.5.200 on node1")

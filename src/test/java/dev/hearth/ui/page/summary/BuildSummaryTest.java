@@ -12,6 +12,8 @@ import dev.hearth.domain.cluster.ClusterDraft.Route53;
 import dev.hearth.domain.cluster.ClusterDraft.Service;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.problem.Problem;
@@ -92,7 +94,7 @@ class BuildSummaryTest {
             events.add(
                     each.endsWith("!")
                             ? new RunEvent.StepFailed(id, Problem.blocking(ProblemCode.STEP_TIMEOUT, Map.of()))
-                            : new RunEvent.StepSatisfied(id, "seen " + id.value()));
+                            : new RunEvent.StepSatisfied(id, Evidence.of(Message.verbatim("seen " + id.value()))));
         }
         events.add(new RunEvent.RunEnded(
                 failed ? RunEvent.Outcome.FAILED : RunEvent.Outcome.READY, Duration.ofSeconds(9)));
@@ -121,7 +123,11 @@ class BuildSummaryTest {
                         .toList());
         assertEquals(
                 "seen cluster/unseal-proof",
-                summary.observationOf(VerificationItem.UNSEALED).orElseThrow().evidence());
+                summary.observationOf(VerificationItem.UNSEALED)
+                        .orElseThrow()
+                        .evidence()
+                        .message()
+                        .english());
     }
 
     @Test

@@ -4,6 +4,9 @@ package dev.hearth.ui.page.summary;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.domain.message.Evidence;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.StepId;
@@ -80,7 +83,7 @@ class SummaryPageIT {
                     fake.now.minus(Duration.ofDays(3)),
                     new RunEvent.StepDone(
                             StepId.of("cluster/failover"),
-                            "node1 -> node2, API silent " + seconds + " s",
+                            Evidence.of(Message.EMPTY, new StepFact.Failover("node1", "node2", seconds)),
                             Duration.ofSeconds(20))));
         }
         fake.journal = entries;

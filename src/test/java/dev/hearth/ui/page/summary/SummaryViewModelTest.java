@@ -50,10 +50,18 @@ class SummaryViewModelTest {
         assertEquals("https://192.168.5.200:6443", summary.server());
         assertEquals(
                 "192.168.5.200 pong from node1",
-                summary.observationOf(VerificationItem.API).orElseThrow().evidence());
+                summary.observationOf(VerificationItem.API)
+                        .orElseThrow()
+                        .evidence()
+                        .message()
+                        .english());
         assertEquals(
                 "3 Ready, 3 voters, VIP 192.168.5.200 on node1",
-                summary.observationOf(VerificationItem.MEMBERS).orElseThrow().evidence());
+                summary.observationOf(VerificationItem.MEMBERS)
+                        .orElseThrow()
+                        .evidence()
+                        .message()
+                        .english());
         assertEquals(
                 List.of("node1 True True", "node2 True True", "node3 True True"),
                 summary.members().stream()
@@ -100,7 +108,11 @@ class SummaryViewModelTest {
         assertTrue(summary.ready());
         assertEquals(
                 "192.168.5.200 pong from node1",
-                summary.observationOf(VerificationItem.API).orElseThrow().evidence());
+                summary.observationOf(VerificationItem.API)
+                        .orElseThrow()
+                        .evidence()
+                        .message()
+                        .english());
         assertTrue(
                 summary.observationOf(VerificationItem.API)
                         .orElseThrow()

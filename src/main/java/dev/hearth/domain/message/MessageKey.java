@@ -1,0 +1,271 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.message;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The translatable messages, each with the names of its placeholders. The texts are in {@code evidence.properties}.
+ * Journals store the keys; an entry whose key no longer exists is shown with its stored English text.
+ */
+public enum MessageKey {
+    // General
+    NOT_FOUND("name"),
+    NOT_FOUND_ON("name", "node"),
+    DIFFERS("name"),
+    UP_TO_DATE("name"),
+    UNREACHABLE("name"),
+    NO_RESPONSE,
+    AND_MORE("names", "count"),
+    ATTEMPT("attempt", "total", "millis"),
+    WAITING_FOR_STEP("step"),
+    FILE_COUNT("count"),
+    OBJECT_COUNT("count"),
+    APPLYING("object"),
+    DELETING("object"),
+    WRITING("path", "contents"),
+
+    // Downloads and images
+    FILES_CACHED("count", "sources"),
+    FILES_NOT_CACHED("count", "total"),
+    FILES_DOWNLOADED("count", "total"),
+    MEGABYTES_TRANSFERRED("done", "total"),
+    CHECKSUM_PINNED,
+    CHECKSUM_PUBLISHED,
+    CHECKSUM_FIRST_SEEN,
+    IMAGE_PULL_REQUESTED,
+    NO_IMAGES_TO_PULL,
+    IMAGES_PRESENT("count"),
+    IMAGES_TO_PULL("count"),
+    IMAGE_PULLED("image"),
+    IMAGE_PULL_FAILED("image", "error"),
+
+    // Nodes and k3s
+    NODE_FACTS,
+    UNIT_ENABLED("unit"),
+    UNIT_DISABLED("unit"),
+    UNIT_NOT_STARTED("unit"),
+    UNIT_WITH_DOWNTIME("unit"),
+    UNIT_STOPPED("unit"),
+    STARTING_UNIT("unit", "node"),
+    RESTARTING_UNIT("unit", "node"),
+    NO_EXISTING_CLUSTER("vip"),
+    API_READY("node", "version"),
+    API_REACHABLE("address", "node"),
+    STALE_MIRRORS("path"),
+    CONFIG_DIFFERS("path", "keys"),
+    CONFIG_FORMAT,
+    CUSTOM_SETTINGS("keys", "path", "directory"),
+    CONFIG_LOADED("path"),
+    RUNNING_SETTINGS_DIFFER("keys"),
+    CHANGED_SINCE_START("path"),
+    CERTIFICATES_VALID("date"),
+    CERTIFICATES_EXPIRE("date"),
+    CERTIFICATES_EXPIRED("date"),
+    MISSING_SAN("names"),
+    FIELD_OF_NODE("field", "node"),
+    NODE_IN_CLUSTER("node", "cluster"),
+    NO_SERVICE_LB,
+    NODE_DATA_PRESENT,
+    NODE_DATA_MISSING,
+    ETCD_ADDRESSES_CHANGED("servers"),
+    ETCD_DATA_ARCHIVED("path"),
+    ETCD_DATA_ARCHIVED_FOR_REJOIN("path"),
+    ARCHIVING_ETCD_DATA("node"),
+    KUBECONFIG_CONTEXT("name"),
+    KUBECONFIG_SAVED("name", "url"),
+    KUBECONFIG_OUTDATED("name"),
+    RUNNING_VERSION("version"),
+    RUNNING_OTHER_VERSION("version", "planned"),
+    ALL_NODES_UPGRADED("version"),
+    NODES_READY("count"),
+    ETCD_MEMBERS("count"),
+    ETCD_MEMBERS_HEALTHY("count", "total"),
+    STILL_OFFLINE("nodes"),
+    STILL_CORDONED("nodes"),
+    UNCORDONING("node"),
+
+    // Remediation
+    FIREWALL_RULES_MISSING("tools", "count"),
+    MEMORY_CGROUP_ENABLED,
+    MEMORY_CGROUP_DISABLED,
+    VIP_NOT_ASSIGNED("vip"),
+    CLOCK_ADJUSTED("node", "seconds"),
+
+    // kube-vip, MetalLB and Traefik
+    VIP_HOLDER("vip", "node"),
+    VIP_REACHABLE("vip"),
+    LEASE_HOLDER("node"),
+    VIP_RECLAIMED("node"),
+    VIP_DIFFERS("vip"),
+    KUBE_VIP_NOT_INSTALLED,
+    FAILOVER_MEASURED("from", "to", "seconds"),
+    FAILOVER_NOT_MEASURED,
+    LOAD_BALANCER_IP_PENDING("service"),
+    LOAD_BALANCER_IP_DIFFERS("service", "addresses"),
+    PORT_OPEN("address"),
+    CONNECTION_REFUSED,
+    NO_ARP_REPLY("address"),
+    UNEXPECTED_CERTIFICATE("issuer", "names"),
+    SECURITY_HEADERS_MISSING("status"),
+    HTTPS_VERIFIED("redirect", "status"),
+
+    // Manifests and workloads
+    PODS_IN_NAMESPACE("namespace"),
+    PODS_READY("ready", "desired"),
+    STARTING("name"),
+    DRY_RUN("object"),
+    DRY_RUN_ADMITTED("object"),
+    AWAITING_SYNC("objects"),
+    CUSTOMIZED_IN_GIT("count"),
+    COMMITTING_OBJECT("object"),
+    REMOVING_FROM_REPOSITORY("object"),
+
+    // Sealed Secrets and the recovery kit
+    UNSEALED("secret", "keys"),
+    SECRET_DIFFERS("secret"),
+    NO_SEALING_KEYS,
+    KEYS_IN_KIT("count"),
+    KIT_KEYS_MISSING("count"),
+    NEW_KEY_REQUESTED,
+    KEYS_NOT_LOADED,
+    SEALING_KEYS("count", "fingerprint", "date"),
+    GENERATING_KEY("bits"),
+    KIT_NOT_WRITTEN,
+    KIT_OUTDATED("contents"),
+    KIT_KEY_COVERAGE("count", "total"),
+    KIT_KEYS_VERIFIED("count"),
+    KIT_KEYS_UNCHANGED("count"),
+    KIT_TOKEN_VERIFIED,
+    KIT_BACKUP("location"),
+    KIT_NO_BACKUP,
+    KIT_NOTHING_TO_RESTORE,
+    KIT_OBJECTS_TO_RESTORE("count"),
+
+    // cert-manager
+    DNS_RECORD_VISIBLE("servers"),
+    DNS_PROPAGATION("count", "total"),
+    ISSUED_BY("certificate", "issuer"),
+    VALID_UNTIL("date"),
+    RENEWS_ON("date"),
+    REVISION_AND_LIMIT("revision", "limit"),
+    RENEWAL_OVERDUE("cause"),
+    OTHER_ISSUER("secret"),
+    NO_STATUS,
+    RECREATING("object"),
+    RETRYING_CLEANUP("object"),
+    TXT_RECORD_MAY_REMAIN("challenge"),
+    UNUSED_ISSUERS,
+    UNUSED_OBJECTS("count"),
+    NOTHING_TO_REMOVE,
+    STILL_IN_USE("objects"),
+    KEPT_CUSTOMIZED("names"),
+
+    // Argo CD and Git
+    APPLICATIONS_TO_APPLY("count"),
+    APPLICATIONS_SYNCED("count"),
+    APPLICATIONS_HEALTHY("count"),
+    AUTO_SYNC_DISABLED("count"),
+    AUTO_SYNC_ENABLED("count"),
+    NO_DIFF,
+    CUSTOMIZED_AWAITING_SYNC("count"),
+    OBJECTS_TO_PRUNE("count"),
+    PODS_NOT_RESTARTED("count"),
+    APPLYING_APPLICATION("application", "count"),
+    DELETING_FOR_OTHER_SOURCE("object"),
+    STILL_IN_CLUSTER("object"),
+    REMOVED("object"),
+    PASSWORD_SAVED("file"),
+    REPOSITORY_CHANGES("writes", "removals"),
+    REPOSITORY_UP_TO_DATE("count", "branch", "commit"),
+    IMAGE_DRIFT("files"),
+    COMMITTED("commit", "branch"),
+    COMMIT_SYNCED("commit"),
+    SYNC_NOT_TESTED,
+
+    // Node removal
+    NO_LOCAL_VOLUMES("node"),
+    VOLUMES_LOST("node", "volumes"),
+    PERMANENT_LOSS("object"),
+    NO_CONTROLLER,
+    FAULT_TOLERANCE("count"),
+    ALL_NODES_PLANNED("count"),
+    NODES_NOT_LISTED("nodes"),
+    LOCAL_FILES,
+    NO_LOCAL_FILES,
+    NODE_CORDONED("node", "count"),
+    PODS_TO_EVICT("count", "pods"),
+    EVICTING("pod"),
+    NO_FIREWALL_RULES("address"),
+    FIREWALL_RULES("count", "address"),
+    NOT_CHECKED("nodes"),
+    NEEDED_FOR_QUORUM,
+    K3S_LEFTOVERS,
+    K3S_LEFTOVER_COUNT("count"),
+    NO_K3S_LEFTOVERS,
+    K3S_STILL_INSTALLED("node"),
+    LISTED_IN("node", "file"),
+    NOT_LISTED_IN("node", "file"),
+    COMMENTS_LOST("file"),
+
+    // etcd snapshots
+    SNAPSHOT_FOUND("name", "node"),
+    SNAPSHOT_SAVED("name", "node", "bytes"),
+    SNAPSHOT_TOO_OLD,
+    SNAPSHOT_RESTORED("name", "node"),
+    SNAPSHOT_NOT_RESTORED("node"),
+    ETCD_FROM_SNAPSHOT("name"),
+    SNAPSHOT_SOURCE,
+    OLD_ETCD_DATA,
+    NO_OLD_ETCD_DATA,
+    CHECKED_BEFORE_RESTORE("node"),
+    SERVERS_NOT_LISTED,
+    ALL_SERVERS_PLANNED("count"),
+    JOINS_BY_REPAIR,
+    OLD_ADDRESSES("path"),
+    ALREADY_STOPPED,
+    NO_RESTORE_MARKERS,
+    RESTORE_MARKERS("count"),
+    STALE_RESTORE_MARKERS("nodes");
+
+    private static final Map<String, MessageKey> BY_ID =
+            Stream.of(values()).collect(Collectors.toMap(MessageKey::id, key -> key));
+
+    @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+    private final List<String> parameters;
+
+    MessageKey(String... parameters) {
+        this.parameters = List.of(parameters);
+    }
+
+    public static Optional<MessageKey> findById(String id) {
+        return Optional.ofNullable(BY_ID.get(id));
+    }
+
+    /**
+     * Returns the message with its arguments, in the order of the parameters. An argument may be another message; a
+     * collection becomes a comma-separated list, and anything else is taken verbatim.
+     */
+    public Message of(Object... arguments) {
+        return new Message.Keyed(
+                this,
+                Stream.of(arguments).map(argument -> Message.list(argument)).toList());
+    }
+
+    public List<String> parameters() {
+        return parameters;
+    }
+
+    /** Returns the stored form, such as {@code not-found}. */
+    public String id() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String bundleKey() {
+        return "message." + id();
+    }
+}

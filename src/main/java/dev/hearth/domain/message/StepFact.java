@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.message;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Data that a finished step reports for other code. Facts are stored in the journal and never contain secrets. */
+public sealed interface StepFact {
+    /** The step connected over SSH to this destination. */
+    record SshConnection(String destination) implements StepFact {}
+
+    /** The status of a Node's conditions by type, such as {@code Ready} and {@code EtcdIsVoter}. */
+    record NodeConditions(Map<String, String> conditions) implements StepFact {
+        public NodeConditions {
+            conditions = Collections.unmodifiableMap(new TreeMap<>(conditions));
+        }
+    }
+
+    /** The CPU architectures whose k3s binary the plan needs and the download cache has. */
+    record CachedBinaries(List<String> architectures) implements StepFact {
+        public CachedBinaries {
+            architectures = List.copyOf(architectures);
+        }
+    }
+
+    /**
+     * The VIP moved between two servers in a failover test.
+     *
+     * @param seconds how long the API server was unreachable, with one decimal place
+     */
+    record Failover(String from, String to, String seconds) implements StepFact {}
+
+    /**
+     * Files in Git that the user has modified, and whose workloads keep a different image than planned. The user must
+     * decide about those.
+     *
+     * @param files the files with their planned images, for display
+     */
+    record ImageDrift(String files) implements StepFact {}
+
+    /**
+     * A node was removed while unreachable. k3s is still installed on it and rejoins the cluster when the machine is
+     * powered on, so clients must warn the user.
+     */
+    record K3sLeftInstalled(String node) implements StepFact {}
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.step;
+
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.engine.plan.PlannedChange;
+
+/** Describes planned changes to Kubernetes objects. */
+public final class ObjectChanges {
+    private ObjectChanges() {}
+
+    /** Returns the change for an update of an existing object. Updating a DaemonSet restarts its pod on every node. */
+    public static PlannedChange update(ObjectRef object, String target) {
+        return new PlannedChange(
+                PlannedChange.Verb.CHANGE,
+                Message.verbatim(object),
+                target,
+                object.kind().equals("DaemonSet"));
+    }
+}
