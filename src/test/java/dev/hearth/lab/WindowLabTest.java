@@ -106,7 +106,7 @@ class WindowLabTest {
     private void scanNetwork() {
         long start = System.nanoTime();
         keys.tabTo("look").press(KeyCode.ENTER);
-        await("the network scan", () -> text("look-said").startsWith("Looked"));
+        await("the network scan", () -> text("look-said").startsWith("Found "));
         Lab.report("network scan in the UI", Lab.secondsSince(start));
         NetworkScanResult seen =
                 desk.window().session().draft().occupancyProperty().get();
@@ -177,7 +177,7 @@ class WindowLabTest {
         advanceTo(PageId.RUN);
         await("the build to finish", () -> {
             assertFalse(isVisible("run-retry"), () -> text("run-outcome"));
-            return text("next").contains("proof");
+            return text("next").contains("summary");
         });
         advanceTo(PageId.DONE);
         await("the verification summary", () -> exists("done-proved"));
@@ -190,7 +190,7 @@ class WindowLabTest {
         await(
                 "the health check",
                 () -> text("cluster-headline").contains("Healthy")
-                        && text("cluster-age").startsWith("Looked"));
+                        && text("cluster-age").startsWith("Updated"));
         assertTrue(
                 Fx.get(() -> desk.scene().getRoot().lookupAll(".label").stream()
                         .anyMatch(label -> ((Labeled) label).getText().contains(quorumText))),

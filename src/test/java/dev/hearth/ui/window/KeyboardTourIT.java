@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearth.i18n.Texts;
 import dev.hearth.port.ClusterStore.StoredCluster;
 import dev.hearth.ui.page.review.ReviewViewModel;
 import dev.hearth.ui.testing.AccessibilityCheck;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.control.Labeled;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(HeadlessToolkit.class)
 class KeyboardTourIT {
+    private static final Texts TEXTS = Texts.forLocale(Locale.ENGLISH);
     private static final List<String> FRAME_CONTROLS = List.of("practice", "theme", "menu", "back", "next");
 
     @TempDir
@@ -153,10 +156,7 @@ class KeyboardTourIT {
         keyboard.tabTo("subnet-map").press(KeyCode.RIGHT).press(KeyCode.DOWN);
         assertTrue(tour.text("map-cursor").contains("192.168.5."), () -> tour.text("map-cursor"));
         keyboard.tabTo("look").press(KeyCode.ENTER);
-        Fx.await(
-                "the network scan has finished",
-                () -> !tour.text("look-said").contains(" of ")
-                        && tour.text("look-said").contains("answer."));
+        Fx.await("the network scan has finished", () -> tour.text("look-said").startsWith("Found "));
         assertEquals(
                 List.of("192.168.5.1", "192.168.5.11", "192.168.5.12", "192.168.5.13"),
                 Fx.get(() -> app.window().session().draft().occupancyProperty().get().devices().keySet().stream()
@@ -414,9 +414,7 @@ class KeyboardTourIT {
         tour.toggleFault("node-dies");
         keyboard.tabTo("run-card-retry").press(KeyCode.ENTER);
         assertEquals("run-steps", keyboard.focusedId());
-        Fx.await(
-                "the cluster is ready",
-                () -> ((Labeled) app.scene().lookup("#next")).getText().contains("proof"));
+        Fx.await("the cluster is ready", () -> tour.text("next").equals(TEXTS.get("run.show-proof")));
         app.screenshot("run-finished");
         keyboard.tabTo("next").press(KeyCode.ENTER);
     }
@@ -467,7 +465,7 @@ class KeyboardTourIT {
         tour.awaitPage(PageId.CLUSTER, "cluster-look");
         Fx.await(
                 "the health check has finished",
-                () -> tour.text("cluster-age").startsWith("Looked")
+                () -> tour.text("cluster-age").startsWith("Updated")
                         && tour.text("cluster-headline").contains("Healthy"));
         tour.assertTabReaches(
                 "cluster-look",
@@ -516,7 +514,7 @@ class KeyboardTourIT {
                 "the health check reports the offline node",
                 () -> tour.problemCount() > 0
                         && tour.text("cluster-headline").contains("Degraded")
-                        && tour.text("cluster-age").equals("Looked just now"));
+                        && tour.text("cluster-age").equals("Updated just now"));
         assertFalse(Fx.get(() -> app.scene().lookup("#story-choose").isVisible()), "the page itself offers the repair");
         app.screenshot("cluster-away");
     }
@@ -525,7 +523,7 @@ class KeyboardTourIT {
     private void visitAddNode() {
         keyboard.tabTo("cluster-growth").press(KeyCode.ENTER);
         Fx.await("the Add Node dialog is shown", () -> app.scene().lookup("#growth-dialog") != null);
-        Fx.await("the new node's IP is probed", () -> tour.text("growth-there").contains("answers"));
+        Fx.await("the new node's IP is probed", () -> tour.text("growth-there").equals(TEXTS.get("growth.there.open")));
         Screenshots.settle(app.stage());
         assertEquals(
                 List.of(),
@@ -557,7 +555,7 @@ class KeyboardTourIT {
                         && others.getText().startsWith("0 changes"));
         Fx.await(
                 "the page shows the age of its health check",
-                () -> tour.text("cluster-age").equals("Looked 30 s ago"));
+                () -> tour.text("cluster-age").equals("Updated 30 s ago"));
         app.screenshot("cluster-add-review");
         keyboard.press(KeyCode.ESCAPE);
         Fx.await("the dialog is closed", () -> app.scene().lookup("#growth-dialog") == null);
