@@ -3,6 +3,7 @@ package dev.hearth.cli;
 
 import dev.hearth.application.BuildCluster;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.RunEvent;
@@ -29,7 +30,7 @@ final class PlanCommand extends Subcommand {
         AtomicReference<Optional<Message>> certificate = new AtomicReference<>(Optional.empty());
         PlanRunner.Result result = runner.dryRun(buildCluster.plan(spec), entry -> {
             if (entry.event() instanceof RunEvent.StepSatisfied satisfied
-                    && satisfied.step().value().equals(AcmeRateLimitText.CERTIFICATE_STEP)) {
+                    && satisfied.step().value().equals(StepNames.CERTIFICATE)) {
                 certificate.set(Optional.of(satisfied.evidence().message()));
             }
         });

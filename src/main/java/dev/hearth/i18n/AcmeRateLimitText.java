@@ -15,14 +15,6 @@ import java.util.Optional;
  * recovered.
  */
 public final class AcmeRateLimitText {
-    /** The id of the step that requests the production certificate. */
-    public static final String CERTIFICATE_STEP = "cluster/certificate";
-
-    /** The id of the step that first requests a staging certificate. */
-    public static final String STAGING_STEP = "cluster/staging-certificate";
-
-    /** The id of the step that tests the DNS credential. */
-    public static final String DNS_TEST_STEP = "desktop/dns-rehearsal";
 
     private AcmeRateLimitText() {}
 

@@ -21,7 +21,9 @@ public record LogLine(Instant at, String step, String component, LogLevel level,
     }
 
     /** Creates a line for the output of a running step. */
-    public static LogLine output(Instant at, StepId step, Message message, Plan plan) { LogLine line = of(at, step, LogLevel.OUTPUT, message.english(), plan); return new LogLine(at, line.step(), line.component(), line.level(), line.text(), message);
+    public static LogLine output(Instant at, StepId step, Message message, Plan plan) {
+        LogLine line = of(at, step, LogLevel.OUTPUT, message.english(), plan);
+        return new LogLine(at, line.step(), line.component(), line.level(), line.text(), message);
     }
 
     /** Creates a line about a step of a plan. */

@@ -92,7 +92,7 @@ final class VerifyGitSyncStep implements Step {
                     Map.of(path, testManifest.yaml()),
                     List.of(),
                     "Add a test ConfigMap to verify that Argo CD syncs");
-            context.log(MessageKey.COMMITTED.of( pushed, repository.branch()));
+            context.log(MessageKey.COMMITTED.of(pushed, repository.branch()));
             awaitSync(
                     context,
                     api,
@@ -102,7 +102,7 @@ final class VerifyGitSyncStep implements Step {
                             .isPresent(),
                     TEST_CONFIG_MAP);
             String removed = git.commit(repository.branch(), Map.of(), List.of(path), "Remove the test ConfigMap");
-            context.log(MessageKey.COMMITTED.of( removed, repository.branch()));
+            context.log(MessageKey.COMMITTED.of(removed, repository.branch()));
             // Self-healing would recreate the ConfigMap if it were deleted before Argo CD has seen the removal.
             awaitSync(
                     context,

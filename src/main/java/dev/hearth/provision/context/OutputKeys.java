@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.context;
 
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.release.Arch;
@@ -23,7 +24,7 @@ public final class OutputKeys {
     /** The agent token, without the CA hash. It is absent if agents join with the server token. */
     public static final OutputKey<Secret> AGENT_TOKEN = new OutputKey<>("cluster/agent-token", Secret.class);
     /** The VIP, once it has responded for this cluster in this run. */
-    public static final OutputKey<Ipv4> VIP = new OutputKey<>("cluster/vip", Ipv4.class);
+    public static final OutputKey<Ipv4> VIP = new OutputKey<>(StepNames.VIP, Ipv4.class);
 
     public static final OutputKey<ExistingCluster> EXISTING_CLUSTER =
             new OutputKey<>("cluster/standing", ExistingCluster.class);

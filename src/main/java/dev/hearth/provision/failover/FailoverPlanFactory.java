@@ -2,6 +2,7 @@
 package dev.hearth.provision.failover;
 
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.Step;
@@ -17,7 +18,7 @@ import java.util.List;
  * is healthy again.
  */
 public final class FailoverPlanFactory {
-    static final StepId FAILOVER = StepId.of("cluster/failover");
+    static final StepId FAILOVER = StepId.of(StepNames.FAILOVER);
 
     private FailoverPlanFactory() {}
 

@@ -4,23 +4,24 @@ package dev.hearth.provision.step;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.engine.plan.StepId;
 
 /** The ids of the control-plane steps. They are stable, because journals, logs, texts and pictures use them. */
 public final class StepIds {
     public static final StepId DOWNLOAD_INSTALLER = StepId.of("desktop/download-installer");
-    public static final StepId DOWNLOAD_K3S = StepId.of("desktop/download-k3s");
+    public static final StepId DOWNLOAD_K3S = StepId.of(StepNames.DOWNLOAD_K3S);
     public static final StepId DETECT_CLUSTER = StepId.of("cluster/standing");
     public static final StepId START_SERVER = StepId.of("cluster/start-server");
     public static final StepId CREDENTIALS = StepId.of("cluster/credentials");
-    public static final StepId READY = StepId.of("cluster/ready");
+    public static final StepId READY = StepId.of("cluster/" + StepNames.READY);
     public static final StepId KUBE_VIP = StepId.of("cluster/kube-vip");
-    public static final StepId VIP = StepId.of("cluster/vip");
+    public static final StepId VIP = StepId.of(StepNames.VIP);
     /** Replaces {@link #VIP} if the API server is reached at a server's own IP address. */
-    private static final StepId API = StepId.of("cluster/api");
+    private static final StepId API = StepId.of(StepNames.API);
 
     public static final StepId KUBECONFIG = StepId.of("desktop/kubeconfig");
-    public static final StepId VERIFY = StepId.of("cluster/verify");
+    public static final StepId VERIFY = StepId.of(StepNames.VERIFY);
 
     public static final StepId SERVICE_LB = StepId.of("cluster/service-lb");
 
@@ -34,7 +35,7 @@ public final class StepIds {
     }
 
     public static StepId connect(NodeSpec node) {
-        return of(node, "connect");
+        return of(node, StepNames.CONNECT);
     }
 
     public static StepId facts(NodeSpec node) {
@@ -50,7 +51,7 @@ public final class StepIds {
     }
 
     public static StepId uploadK3s(NodeSpec node) {
-        return of(node, "upload-k3s");
+        return of(node, StepNames.UPLOAD_K3S);
     }
 
     public static StepId registries(NodeSpec node) {
@@ -58,7 +59,7 @@ public final class StepIds {
     }
 
     public static StepId config(NodeSpec node) {
-        return of(node, "config");
+        return of(node, StepNames.CONFIG);
     }
 
     public static StepId reload(NodeSpec node) {
@@ -70,11 +71,15 @@ public final class StepIds {
     }
 
     public static StepId install(NodeSpec node) {
-        return of(node, "install");
+        return of(node, StepNames.INSTALL);
     }
 
     public static StepId join(NodeSpec node) {
-        return of(node, node.role() == dev.hearth.domain.cluster.NodeRole.SERVER ? "join-server" : "join-agent");
+        return of(
+                node,
+                node.role() == dev.hearth.domain.cluster.NodeRole.SERVER
+                        ? StepNames.JOIN_SERVER
+                        : StepNames.JOIN_AGENT);
     }
 
     /**

@@ -2,6 +2,7 @@
 package dev.hearth.ui.dryrun;
 
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.engine.plan.PlannedChange;
@@ -36,8 +37,8 @@ public record DryRunResult(
         Map<String, Map<String, List<PlannedChange>>> changes,
         Map<StepId, Problem> failed) {
     /** Steps whose result can be on a node only after a run of this plan. */
-    private static final Set<String> INSTALL_STEPS =
-            Set.of("upload-k3s", "config", "install", "join-server", "join-agent");
+    private static final Set<String> INSTALL_STEPS = Set.of(
+            StepNames.UPLOAD_K3S, StepNames.CONFIG, StepNames.INSTALL, StepNames.JOIN_SERVER, StepNames.JOIN_AGENT);
 
     public static DryRunResult empty() {
         return new DryRunResult(0, Map.of(), new TreeMap<>(), Map.of(), Map.of());

@@ -2,11 +2,11 @@
 package dev.hearth.ui.dryrun;
 
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.engine.plan.DurationStats;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepInfo;
-import dev.hearth.i18n.AcmeRateLimitText;
 import dev.hearth.port.DownloadEstimate;
 import java.time.Duration;
 import java.util.Arrays;
@@ -41,7 +41,7 @@ public record DurationEstimate(Range total, Range external, int steps, int known
 
     private static final int MAX_TENTHS = 18;
     private static final Set<String> EXTERNAL_STEPS =
-            Set.of(AcmeRateLimitText.CERTIFICATE_STEP, AcmeRateLimitText.STAGING_STEP, AcmeRateLimitText.DNS_TEST_STEP);
+            Set.of(StepNames.CERTIFICATE, StepNames.STAGING_CERTIFICATE, StepNames.DNS_TEST);
 
     /**
      * A range of durations.

@@ -3,6 +3,7 @@ package dev.hearth.ui.dryrun;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
@@ -29,7 +30,7 @@ public record ResumedBuild(Map<StepId, Evidence> satisfiedBefore, Optional<DryRu
     }
 
     private boolean usesSameMachines(NodeSpec node) {
-        StepId connectStep = StepId.of(node.name() + "/connect");
+        StepId connectStep = StepId.of(node.name() + "/" + StepNames.CONNECT);
         // A node that cannot be connected to reports that itself and blocks the build.
         boolean connected = lastDryRun
                 .filter(result -> result.satisfied().containsKey(connectStep))

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
-import dev.hearth.domain.message.Message;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;

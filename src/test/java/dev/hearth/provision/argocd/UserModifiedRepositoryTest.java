@@ -42,7 +42,9 @@ class UserModifiedRepositoryTest {
         assertInstanceOf(ProbeResult.Needed.class, applications.probe(fixture), "the user has not changed the file");
 
         fixture.pushAsUser(Map.of(GitOpsLayout.path("traefik", fixture.traefikManifest.ref()), "theirs\n"));
-        assertEquals("1 Application Synced, 1 object customized in Git will be synced", evidenceOf(fixture.run(applications)));
+        assertEquals(
+                "1 Application Synced, 1 object customized in Git will be synced",
+                evidenceOf(fixture.run(applications)));
 
         putPod(fixture, 0);
         EnableAutoSyncStep autoSync = new EnableAutoSyncStep(fixture.info(), fixture.treeBuilder());

@@ -89,7 +89,9 @@ class TestDnsCredentialStepTest {
                 needed.changes().getFirst().subject().english());
         step.apply(context);
         ProbeResult.Satisfied satisfied = assertInstanceOf(ProbeResult.Satisfied.class, step.probe(context));
-        assertTrue(satisfied.evidence().message().english().startsWith("TXT record visible on ns1.provider.example ("), satisfied::toString);
+        assertTrue(
+                satisfied.evidence().message().english().startsWith("TXT record visible on ns1.provider.example ("),
+                satisfied::toString);
         assertEquals(Optional.of(true), satisfied.outputs().find(PlatformOutputKeys.USE_PUBLIC_RESOLVERS));
         assertInstanceOf(
                 ProbeResult.Satisfied.class,

@@ -202,7 +202,8 @@ class AdoptedClusterStepsTest {
                         ProbeResult.Needed.class, new DownloadK3sStep(spec, planned, fixture.ports()).probe(fixture))
                 .changes()
                 .getFirst()
-                .subject().english();
+                .subject()
+                .english();
     }
 
     private static Releases.K3s releaseAt(String folder) {

@@ -56,7 +56,9 @@ class ReloadK3sStepTest {
     @Test
     void reportsAddedOrMissingFlagAsDrift() throws Exception {
         setNodeArguments(PLANNED_FLAGS + ",\"--disable-network-policy\",\"true\"");
-        assertEquals("running settings differ from the plan: disable-network-policy", reasonOf(ProbeResult.Drifted.class, probe()));
+        assertEquals(
+                "running settings differ from the plan: disable-network-policy",
+                reasonOf(ProbeResult.Drifted.class, probe()));
         setNodeArguments(PLANNED_FLAGS.replace(",\"--disable\",\"servicelb\"", ""));
         assertEquals("running settings differ from the plan: disable", reasonOf(ProbeResult.Drifted.class, probe()));
     }
@@ -74,7 +76,9 @@ class ReloadK3sStepTest {
     void reportsMissingVipSanAsDrift() throws Exception {
         fixture.stubApiPing(
                 Optional.of(new LocalNetwork.ApiPingResult(true, List.of("192.168.5.11"), fixture.caHash())));
-        assertEquals("API server certificate is missing TLS SAN 192.168.5.200", reasonOf(ProbeResult.Drifted.class, probe()));
+        assertEquals(
+                "API server certificate is missing TLS SAN 192.168.5.200",
+                reasonOf(ProbeResult.Drifted.class, probe()));
     }
 
     @Test

@@ -52,7 +52,9 @@ class WriteK3sConfigStepTest {
     void reportsAndRepairsDriftOnRunningServer() throws Exception {
         ProbeResult.Drifted drifted =
                 assertInstanceOf(ProbeResult.Drifted.class, probe(plannedConfig.replace("servicelb", "local-storage")));
-        assertEquals(K3sPaths.CONFIG + " differs from the plan: disable", drifted.reason().english());
+        assertEquals(
+                K3sPaths.CONFIG + " differs from the plan: disable",
+                drifted.reason().english());
         assertEquals(
                 List.of(PlannedChange.Verb.WRITE, PlannedChange.Verb.CREATE),
                 drifted.repair().stream().map(PlannedChange::verb).toList());
@@ -76,11 +78,15 @@ class WriteK3sConfigStepTest {
     void listsUserSettingsThatWillBeRemoved() throws Exception {
         ProbeResult.Drifted drifted = assertInstanceOf(
                 ProbeResult.Drifted.class, probe(plannedConfig + "debug: true\nkubelet-arg:\n- max-pods=200\n"));
-        assertEquals(K3sPaths.CONFIG + " differs from the plan: file format, debug, kubelet-arg", drifted.reason().english());
+        assertEquals(
+                K3sPaths.CONFIG + " differs from the plan: file format, debug, kubelet-arg",
+                drifted.reason().english());
         assertEquals(
                 "debug, kubelet-arg in /etc/rancher/k3s/config.yaml; move custom settings to /etc/rancher/k3s/config.yaml.d",
                 drifted.repair().getLast().subject().english());
-        assertEquals(K3sPaths.CONFIG + " differs from the plan: file format", reasonOf(ProbeResult.Drifted.class, probe("no: [yaml")));
+        assertEquals(
+                K3sPaths.CONFIG + " differs from the plan: file format",
+                reasonOf(ProbeResult.Drifted.class, probe("no: [yaml")));
     }
 
     @Test

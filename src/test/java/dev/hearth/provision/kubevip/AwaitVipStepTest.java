@@ -57,7 +57,8 @@ class AwaitVipStepTest {
                 ProbeResult.Stalled.class, new AwaitVipStep(ClusterSpecs.servers(3), fixture.ports()).probe(fixture));
         assertEquals(ProblemCode.IMAGE_RATE_LIMITED, found.suspectedCause().code());
         assertEquals(
-                "192.168.5.200 is unreachable, lease held by node1, ErrImagePull ghcr.io/kube-vip/kube-vip:v1.2.3", found.reason().english());
+                "192.168.5.200 is unreachable, lease held by node1, ErrImagePull ghcr.io/kube-vip/kube-vip:v1.2.3",
+                found.reason().english());
     }
 
     private void putKubeVipPod(String yaml) {

@@ -327,7 +327,8 @@ class ApplyManifestsStepTest {
         setReadyPods(1);
         putWaitingPod("ErrImagePull");
         ProbeResult.Stalled stalled = assertInstanceOf(ProbeResult.Stalled.class, step().probe(fixture));
-        assertEquals(DEPLOYMENT + " 1/2 ready, ErrImagePull x:1", stalled.reason().english());
+        assertEquals(
+                DEPLOYMENT + " 1/2 ready, ErrImagePull x:1", stalled.reason().english());
         assertEquals(ProblemCode.IMAGE_MISSING, stalled.suspectedCause().code());
         putWaitingPod("ImagePullBackOff");
         assertEquals(
@@ -393,7 +394,9 @@ class ApplyManifestsStepTest {
                                 ClusterSpecs.servers(1),
                                 fixture.ports().withGitOps(gitOps))
                         .probe(fixture));
-        assertTrue(needed.reason().english().endsWith("ConfigMap c4 and 3 more"), needed.reason().english());
+        assertTrue(
+                needed.reason().english().endsWith("ConfigMap c4 and 3 more"),
+                needed.reason().english());
         assertEquals(8, needed.changes().size());
     }
 
@@ -404,7 +407,9 @@ class ApplyManifestsStepTest {
                 INFO, manifest(issuer), ClusterSpecs.servers(1), fixture.ports().withGitOps(gitOps));
 
         ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, admission.probe(fixture));
-        assertEquals("failed calling webhook: connect: connection refused", needed.reason().english());
+        assertEquals(
+                "failed calling webhook: connect: connection refused",
+                needed.reason().english());
         assertEquals(List.of(), needed.changes());
         admission.apply(fixture);
         assertEquals(List.of(), fixture.apis.appliedRefs());

@@ -97,7 +97,8 @@ class ManifestComparisonBenchTest {
 
         @Override
         public ProbeResult probe(StepContext context) {
-            return new ProbeResult.Satisfied(StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig), Message.verbatim("there"));
+            return new ProbeResult.Satisfied(
+                    StepOutputs.of(OutputKeys.KUBECONFIG, kubeconfig), Message.verbatim("there"));
         }
 
         @Override

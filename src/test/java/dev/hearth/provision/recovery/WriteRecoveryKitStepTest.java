@@ -68,7 +68,9 @@ class WriteRecoveryKitStepTest {
         step.apply(cluster);
         assertFalse(step.isLocalPreparation(), "this computer wrote the kit, so a missing file counts");
         ProbeResult.Satisfied verified = assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
-        assertEquals("1 sealing key decrypts a test value, backup at USB stick", verified.evidence().message().english());
+        assertEquals(
+                "1 sealing key decrypts a test value, backup at USB stick",
+                verified.evidence().message().english());
         Map<String, Secret> kit = kit();
         assertEquals(
                 List.of(
@@ -105,7 +107,9 @@ class WriteRecoveryKitStepTest {
         step.apply(cluster);
         KubernetesManifest renewed = SealedSecretsManifests.key(SealingKeyFixtures.newer());
         cluster.put(renewed);
-        assertEquals("recovery kit is outdated: sealing keys (1 of 2 included)", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
+        assertEquals(
+                "recovery kit is outdated: sealing keys (1 of 2 included)",
+                reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
         step.apply(cluster);
         assertInstanceOf(ProbeResult.Satisfied.class, step.probe(cluster));
         cluster.remove(renewed.ref());
@@ -141,7 +145,9 @@ class WriteRecoveryKitStepTest {
                 OpenedRecoveryKit.SEALING_KEYS,
                 Secret.of(SealedSecretsManifests.key(SealingKeyFixtures.newer()).yaml()));
         cluster.putKit(FILE, PASSPHRASE, broken);
-        assertEquals("recovery kit is outdated: sealing keys (0 of 1 included)", reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
+        assertEquals(
+                "recovery kit is outdated: sealing keys (0 of 1 included)",
+                reasonOf(ProbeResult.Drifted.class, step.probe(cluster)));
         broken.put(OpenedRecoveryKit.SEALING_KEYS, Secret.of("- canary: ["));
         cluster.putKit(FILE, PASSPHRASE, broken);
         assertEquals(ProblemCode.KIT_DAMAGED, applyAndProbeFailure(step));
@@ -292,7 +298,10 @@ class WriteRecoveryKitStepTest {
     void writesNothingWithMissingOrWrongPassphrase() throws Exception {
         Step step = step("desk");
         cluster.secrets.remove(SecretRef.recoveryPassphrase());
-        assertEquals("recovery kit not written yet", step.probe(cluster).summary().english(), "a deleted kit is not reported as a missing passphrase");
+        assertEquals(
+                "recovery kit not written yet",
+                step.probe(cluster).summary().english(),
+                "a deleted kit is not reported as a missing passphrase");
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of(""));
         assertEquals(ProblemCode.KIT_PASSPHRASE_MISSING, applyFailure(step));
@@ -311,7 +320,8 @@ class WriteRecoveryKitStepTest {
         step.apply(cluster);
         step.probe(cluster);
         cluster.secrets.remove(SecretRef.recoveryPassphrase());
-        assertEquals("1 sealing key unchanged since the last verification, backup at desk", evidenceOf(step.probe(cluster)));
+        assertEquals(
+                "1 sealing key unchanged since the last verification, backup at desk", evidenceOf(step.probe(cluster)));
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         assertEquals(
                 ProblemCode.KIT_PASSPHRASE_MISSING, applyAndProbeFailure(step), "the cluster has an additional key");

@@ -57,7 +57,8 @@ class CheckLocalVolumesStepTest {
         assertEquals("apps/data 5Gi (apps/db-0); disk 5Gi", problem.args().get("volumes"));
         assertEquals(
                 "PersistentVolume pvc-1: " + STORAGE + "pvc-1\nPersistentVolume disk: /mnt/disk", problem.detail());
-        assertEquals("volumes that will be lost with node3: apps/data 5Gi (apps/db-0); disk 5Gi", evidenceOf(probe(true)));
+        assertEquals(
+                "volumes that will be lost with node3: apps/data 5Gi (apps/db-0); disk 5Gi", evidenceOf(probe(true)));
     }
 
     @Test

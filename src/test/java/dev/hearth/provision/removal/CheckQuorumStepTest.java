@@ -74,7 +74,8 @@ class CheckQuorumStepTest {
             throws ProblemException, InterruptedException {
         NodeRemoval removal = new NodeRemoval(cluster.departingNode(), new AcceptedRisks(accept, false), null);
         return switch (new CheckQuorumStep(cluster.remainingSpec(), removal, cluster.ports()).probe(cluster)) {
-            case ProbeResult.Satisfied satisfied -> satisfied.evidence().message().english();
+            case ProbeResult.Satisfied satisfied ->
+                satisfied.evidence().message().english();
             case ProbeResult.Impossible impossible ->
                 impossible.problem().code().id();
             case ProbeResult other -> other.toString();

@@ -11,7 +11,6 @@ import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.problem.RetryHint;
-import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.simulator.fixture.RecordingApis;
 import java.time.Duration;
@@ -44,7 +43,9 @@ class DrainNodeStepTest {
         cluster.addPod("web", "ReplicaSet", ", volumes: [{name: tmp, configMap: {name: web}}]", "Running");
         ProbeResult.Needed needed = assertInstanceOf(ProbeResult.Needed.class, step.probe(cluster));
         assertEquals(
-                List.of("Pod apps/scratch, emptyDir (lost permanently)", "Pod apps/bare, no controller (lost permanently)"),
+                List.of(
+                        "Pod apps/scratch, emptyDir (lost permanently)",
+                        "Pod apps/bare, no controller (lost permanently)"),
                 needed.changes().stream()
                         .map(change -> change.subject().english())
                         .filter(subject -> subject.endsWith("(lost permanently)"))

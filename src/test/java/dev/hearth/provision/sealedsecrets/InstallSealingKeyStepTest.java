@@ -157,7 +157,9 @@ class InstallSealingKeyStepTest {
         cluster.put(SealedSecretsManifests.key(SealingKeyFixtures.newer()));
         cluster.secrets.put(SecretRef.restorePassphrase(), Secret.of("old"));
         InstallSealingKeyStep step = step(OLD_KIT.toString());
-        assertEquals("1 sealing key from the recovery kit missing in the cluster", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
+        assertEquals(
+                "1 sealing key from the recovery kit missing in the cluster",
+                reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         step.apply(cluster);
         assertEquals(2, probeKeys(step).all().size());
     }
@@ -185,7 +187,8 @@ class InstallSealingKeyStepTest {
         putObject(pod, Map.of("labels", Map.of("name", "sealed-secrets"), "resourceVersion", "7"), "status", Map.of());
         putKeyWithMetadata(SealedSecretsManifests.key(SealingKeyFixtures.upstream()), Map.of("resourceVersion", "8"));
         assertEquals(
-                "sealing keys were added after the controller started", reasonOf(ProbeResult.Needed.class, step("").probe(cluster)));
+                "sealing keys were added after the controller started",
+                reasonOf(ProbeResult.Needed.class, step("").probe(cluster)));
         step("").apply(cluster);
         assertFalse(cluster.exists(pod));
 
@@ -240,7 +243,9 @@ class InstallSealingKeyStepTest {
         InstallSealingKeyStep step = step("");
         assertEquals(1, probeKeys(step).all().size(), "a cluster that has keys needs no passphrase");
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("own"));
-        assertEquals("1 sealing key from the recovery kit missing in the cluster", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
+        assertEquals(
+                "1 sealing key from the recovery kit missing in the cluster",
+                reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         step.apply(cluster);
         assertEquals(
                 SealingKeyFixtures.newer().certificate(),
@@ -288,7 +293,9 @@ class InstallSealingKeyStepTest {
         putKit(OWN_KIT, TOKEN.revealText(), SealedSecretsManifests.key(SealingKeyFixtures.upstream()));
         cluster.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("own"));
         InstallSealingKeyStep step = step("");
-        assertEquals("no sealing keys in the cluster, 1 in the recovery kit", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
+        assertEquals(
+                "no sealing keys in the cluster, 1 in the recovery kit",
+                reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         step.apply(cluster);
         assertEquals(
                 SealingKeyFixtures.upstream().certificate(),

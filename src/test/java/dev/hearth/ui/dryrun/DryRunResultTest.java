@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.message.StepFact;
@@ -17,7 +18,6 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.i18n.AcmeRateLimitText;
 import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DryRunResultTest {
-    private static final StepId CERTIFICATE = StepId.of(AcmeRateLimitText.CERTIFICATE_STEP);
+    private static final StepId CERTIFICATE = StepId.of(StepNames.CERTIFICATE);
 
     @Test
     void listsChangesInPlanOrderRegardlessOfProbeOrder() throws Exception {
@@ -143,13 +143,13 @@ class DryRunResultTest {
                                 new RunEvent.StepSatisfied(
                                         CERTIFICATE, Evidence.of(Message.verbatim("until 2027-01-01"))),
                                 prepared)
-                        .evidence(AcmeRateLimitText.CERTIFICATE_STEP));
+                        .evidence(StepNames.CERTIFICATE));
         assertEquals(
                 Optional.empty(),
                 DryRunResult.empty()
                         .with(
                                 new RunEvent.StepWouldAct(CERTIFICATE, Message.verbatim("absent"), List.of(), false),
                                 prepared)
-                        .evidence(AcmeRateLimitText.CERTIFICATE_STEP));
+                        .evidence(StepNames.CERTIFICATE));
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.release.ReleaseFile;
@@ -20,7 +21,6 @@ import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.i18n.AcmeRateLimitText;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.DownloadEstimate;
 import dev.hearth.ui.dryrun.DurationEstimate.Range;
@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 class DurationEstimateTest {
     private static final StepId DOWNLOAD = StepId.of("desktop/download-k3s");
     private static final StepId START = StepId.of("cluster/start-server");
-    private static final StepId CERTIFICATE = StepId.of(AcmeRateLimitText.CERTIFICATE_STEP);
+    private static final StepId CERTIFICATE = StepId.of(StepNames.CERTIFICATE);
     private static final long BYTES = 50_000_000;
 
     /** Three sequential steps: a download, a server start of 100 s and a certificate of 100 s. */

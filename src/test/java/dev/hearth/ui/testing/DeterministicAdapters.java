@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
-import dev.hearth.domain.message.Message;
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.UseCases;
 import dev.hearth.application.WatchNodes;
@@ -15,6 +14,7 @@ import dev.hearth.bootstrap.PracticeAdapters;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.StepOrder;
 import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.PlannedChange;

@@ -358,8 +358,7 @@ class PlatformPageStatesIT {
 
     @Test
     void recoveryShowsEmptyForm() {
-        PageState state =
-                screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), adapters -> {}, window -> {});
+        PageState state = screenshot("recovery-empty", PageId.RECOVERY, Platform.empty(), adapters -> {}, window -> {});
         state.assertProblems(ProblemCode.FIELD_EMPTY, ProblemCode.KIT_KEPT_NOWHERE);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.cluster;
 
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.platform.ReplicaIncrease;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
@@ -12,7 +13,7 @@ import java.util.List;
  * during the build.
  */
 final class ClusterGrowthHistory {
-    private static final List<StepId> BUILD_STEPS = List.of(StepId.of("cluster/vip"), StepId.of("cluster/verify"));
+    private static final List<StepId> BUILD_STEPS = List.of(StepId.of(StepNames.VIP), StepId.of(StepNames.VERIFY));
 
     private ClusterGrowthHistory() {}
 
@@ -26,7 +27,7 @@ final class ClusterGrowthHistory {
                 .anyMatch(entry -> entry.event() instanceof RunEvent.RunStarted run
                         && run.steps().containsAll(BUILD_STEPS)
                         && run.steps().stream()
-                                        .filter(step -> step.value().endsWith("/connect"))
+                                        .filter(step -> step.value().endsWith("/" + StepNames.CONNECT))
                                         .count()
                                 < ReplicaIncrease.MIN_NODES);
     }

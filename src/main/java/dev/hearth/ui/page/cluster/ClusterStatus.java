@@ -2,10 +2,10 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.run.PreparedPlan;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.message.StepFact;
-import dev.hearth.domain.platform.GitOwnershipMarker;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.plan.Edge;
@@ -36,9 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterStatus {
     /** ID suffixes of the steps that finish when the API server reports a node as Ready. */
-    private static final Set<String> MEMBERSHIP_STEPS = Set.of("ready", "join-server", "join-agent");
+    private static final Set<String> MEMBERSHIP_STEPS =
+            Set.of(StepNames.READY, StepNames.JOIN_SERVER, StepNames.JOIN_AGENT);
     /** The steps that contact the API server, at the VIP or at a server's own address. */
-    private static final Set<String> API_STEPS = Set.of("cluster/vip", "cluster/api");
+    private static final Set<String> API_STEPS = Set.of(StepNames.VIP, StepNames.API);
 
     private final PreparedPlan prepared;
     /** The last dry run that completed. Empty before the first. */

@@ -10,6 +10,7 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.cluster.Remediation;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.domain.problem.Problem;
@@ -375,7 +376,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
      */
     static List<ReleaseFile> requiredDownloads(PreparedPlan prepared, DryRunResult dryRun) {
         Releases releases = prepared.releases();
-        List<String> cachedArchitectures = dryRun.evidence("desktop/download-k3s")
+        List<String> cachedArchitectures = dryRun.evidence(StepNames.DOWNLOAD_K3S)
                 .flatMap(evidence -> evidence.find(StepFact.CachedBinaries.class))
                 .map(StepFact.CachedBinaries::architectures)
                 .orElse(List.of());

@@ -4,6 +4,7 @@ package dev.hearth.ui.page.summary;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.StepFact;
 import dev.hearth.engine.plan.StepId;
@@ -53,7 +54,7 @@ record BuildSummary(
     static BuildSummary of(ClusterSpec spec, RunState run) {
         List<ClusterMember> members = new ArrayList<>();
         for (NodeSpec node : spec.nodes()) {
-            Map<String, String> conditions = Stream.of("ready", "join-server", "join-agent")
+            Map<String, String> conditions = Stream.of(StepNames.READY, StepNames.JOIN_SERVER, StepNames.JOIN_AGENT)
                     .map(step -> findObservation(run, StepId.of(node.name() + "/" + step)))
                     .flatMap(Optional::stream)
                     .flatMap(result -> result.evidence().find(StepFact.NodeConditions.class).stream())

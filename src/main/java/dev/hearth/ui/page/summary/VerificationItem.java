@@ -1,25 +1,26 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.page.summary;
 
+import dev.hearth.domain.cluster.StepNames;
 import dev.hearth.engine.plan.StepId;
 import java.util.Locale;
 
 /** The properties that a run verifies, in build order, each with the step that checks it. */
 enum VerificationItem {
-    API("cluster/vip"),
+    API(StepNames.VIP),
     /** Replaces the previous item in a cluster without a VIP. */
-    API_AT_NODE("cluster/api"),
-    MEMBERS("cluster/verify"),
-    UNSEALED("cluster/unseal-proof"),
-    KIT("desktop/recovery-kit-complete"),
-    DNS("desktop/dns-rehearsal"),
-    CERTIFICATE("cluster/certificate"),
-    ADDRESS("cluster/traefik-address"),
-    HTTPS("cluster/https"),
-    ARGO_CD("cluster/argo-cd-page"),
-    REPOSITORY("desktop/repository"),
-    APPLICATIONS("cluster/hand-over"),
-    PUSH("cluster/proof-push");
+    API_AT_NODE(StepNames.API),
+    MEMBERS(StepNames.VERIFY),
+    UNSEALED(StepNames.UNSEAL_CHECK),
+    KIT(StepNames.RECOVERY_KIT_COMPLETE),
+    DNS(StepNames.DNS_TEST),
+    CERTIFICATE(StepNames.CERTIFICATE),
+    ADDRESS(StepNames.TRAEFIK_ADDRESS),
+    HTTPS(StepNames.HTTPS),
+    ARGO_CD(StepNames.ARGO_CD_UI),
+    REPOSITORY(StepNames.REPOSITORY),
+    APPLICATIONS(StepNames.AUTO_SYNC),
+    PUSH(StepNames.GIT_SYNC_CHECK);
 
     private final String step;
 
