@@ -32,6 +32,7 @@ class ArchitectureTest {
         }
     }
 
+    private static final String COMPONENT_MANIFESTS = "dev.hearth.provision.*.manifest";
     private static final String JSPECIFY = "org.jspecify.annotations..";
 
     @ArchTest
@@ -107,11 +108,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule MANIFEST_DEPENDENCIES = classes()
             .that()
-            .resideInAPackage("dev.hearth.manifest..")
+            .resideInAnyPackage("dev.hearth.manifest..", COMPONENT_MANIFESTS)
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.hearth.manifest..",
+                    COMPONENT_MANIFESTS,
                     "dev.hearth.domain..",
                     "dev.hearth.port..",
                     "dev.hearth.support..",
@@ -142,6 +144,8 @@ class ArchitectureTest {
     static final ArchRule PROVISION_DEPENDENCIES = classes()
             .that()
             .resideInAPackage("dev.hearth.provision..")
+            .and()
+            .resideOutsideOfPackage(COMPONENT_MANIFESTS)
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
@@ -268,7 +272,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule FABRIC8_IS_CONFINED = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.hearth.adapter.kubernetes..", "dev.hearth.manifest..")
+            .resideOutsideOfPackages("dev.hearth.adapter.kubernetes..", "dev.hearth.manifest..", COMPONENT_MANIFESTS)
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.fabric8..")

@@ -4,9 +4,12 @@ package dev.hearth.application;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
+import dev.hearth.provision.Components;
 import dev.hearth.provision.health.ClusterHealthCheck;
+import java.util.List;
 
 /** Checks the health of a cluster through the Kubernetes API and network probes. Changes nothing in the cluster. */
 public class CheckHealth {
@@ -29,6 +32,14 @@ public class CheckHealth {
      */
     public ClusterHealth checkStrictly(ClusterSpec spec) throws ProblemException, InterruptedException {
         return ClusterHealthCheck.check(spec, ports.forSteps(spec), ports.now());
+    }
+
+    /**
+     * Describes the cluster's planned components in install order. Their ids are the keys of
+     * {@link ClusterHealth#workloads()}.
+     */
+    public List<ComponentInfo> components(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return Components.ALL.describe(spec, ports.releases(spec));
     }
 
     /** Stores a result for the cluster list, which does not contact any machine. */

@@ -132,11 +132,11 @@ public final class CertManagerManifests {
                 "secretName", secret, "dnsNames", names, "issuerRef", issuerRef(issuer.name()));
     }
 
-    static ObjectRef clusterIssuer(String name) {
+    public static ObjectRef clusterIssuer(String name) {
         return new ObjectRef(API, "ClusterIssuer", "", name);
     }
 
-    static Map<String, Object> issuerRef(String name) {
+    public static Map<String, Object> issuerRef(String name) {
         return CustomResources.orderedMap("group", "cert-manager.io", "kind", "ClusterIssuer", "name", name);
     }
 

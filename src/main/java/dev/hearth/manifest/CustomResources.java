@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * Builds custom resources, which have no model classes, as maps. A test validates them against the upstream schemas.
  */
-final class CustomResources {
+public final class CustomResources {
     /** The standard label for the tool that manages an object (kubernetes.io/docs, "Recommended Labels"). */
     static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
@@ -22,7 +22,7 @@ final class CustomResources {
      *
      * @param spec serialized in its iteration order
      */
-    static KubernetesManifest create(ObjectRef ref, Map<String, Object> spec) {
+    public static KubernetesManifest create(ObjectRef ref, Map<String, Object> spec) {
         Map<String, Object> metadata = new LinkedHashMap<>();
         metadata.put("name", ref.name());
         if (!ref.namespace().isEmpty()) {
@@ -34,7 +34,7 @@ final class CustomResources {
     }
 
     /** Returns a map that keeps the order of its arguments: key, value, key, value. */
-    static Map<String, Object> orderedMap(Object... pairs) {
+    public static Map<String, Object> orderedMap(Object... pairs) {
         Map<String, Object> map = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             map.put((String) pairs[i], pairs[i + 1]);

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Serializes typed objects as deterministic YAML, with keys in the order of the API models and a trailing newline. */
-final class KubernetesYaml {
+public final class KubernetesYaml {
     private static final String DOCUMENT_START = "---\n";
 
     private KubernetesYaml() {}
 
-    static KubernetesManifest toManifest(HasMetadata object) {
+    public static KubernetesManifest toManifest(HasMetadata object) {
         String namespace = Objects.requireNonNullElse(object.getMetadata().getNamespace(), "");
         return new KubernetesManifest(
                 new ObjectRef(

@@ -17,6 +17,8 @@ import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.domain.platform.RecoverySpec;
 import dev.hearth.domain.platform.TsigAlgorithm;
+import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
+import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;

@@ -6,7 +6,7 @@ import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.GitTarget;
 import dev.hearth.domain.platform.PlatformSpec;
 import dev.hearth.manifest.ArgoCdManifests;
-import dev.hearth.manifest.PrivateCaManifests;
+import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import dev.hearth.domain.platform.DnsProvider;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.RetryHint;
-import dev.hearth.manifest.AcmeIssuerManifests;
+import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.manifest.PrivateCaManifests;
+import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
 import dev.hearth.provision.context.ApiFailover;
 import dev.hearth.provision.context.StepPorts;
 import java.nio.charset.StandardCharsets;

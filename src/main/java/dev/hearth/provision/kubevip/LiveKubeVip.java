@@ -4,8 +4,8 @@ package dev.hearth.provision.kubevip;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.manifest.KubeVipManifests;
 import dev.hearth.port.KubernetesApi;
+import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import java.util.Optional;
 
 /** Reads kube-vip's settings from an existing cluster. */

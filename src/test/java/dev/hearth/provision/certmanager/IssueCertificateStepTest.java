@@ -12,7 +12,7 @@ import dev.hearth.engine.plan.ProbeResult;
 import dev.hearth.engine.plan.RetryPolicy;
 import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.CertManagerManifests;
-import dev.hearth.manifest.PrivateCaManifests;
+import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.step.PlatformStepIds;
 import dev.hearth.provision.step.StepInfos;

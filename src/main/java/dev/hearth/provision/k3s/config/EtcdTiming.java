@@ -3,9 +3,9 @@ package dev.hearth.provision.k3s.config;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.engine.plan.StepContext;
-import dev.hearth.manifest.KubeVipSettings;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.provision.context.OutputKeys;
+import dev.hearth.provision.kubevip.manifest.KubeVipSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.manifest;
+package dev.hearth.provision.kubevip.manifest;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.release.Releases;
+import dev.hearth.manifest.KubernetesYaml;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.manifest;
+package dev.hearth.provision.kubevip.manifest;
 
 /**
  * The timings that determine how fast the VIP fails over from a dead server, and how easily it moves away from a busy

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.manifest;
+package dev.hearth.provision.certmanager.manifest;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.platform.CertificateSource.Acme;
 import dev.hearth.domain.platform.DnsProvider;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.CustomResources;
+import dev.hearth.manifest.SealedSecretSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.manifest;
+package dev.hearth.provision.certmanager.manifest;
 
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.CustomResources;
 import java.util.List;
 import java.util.Map;
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.manifest;
+package dev.hearth.provision.kubevip.manifest;
 
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.release.Releases;
