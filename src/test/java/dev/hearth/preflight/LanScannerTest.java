@@ -217,7 +217,7 @@ class LanScannerTest {
                         .toList();
             }
 
-            /** The system revalidates its neighbour table and drops 192.168.5.12. */
+            // The system revalidates its neighbour table and drops 192.168.5.12.
             @Override
             public Duration neighborExpiry() {
                 waited.set(true);

@@ -154,7 +154,7 @@ class ApplyManifestsStepTest {
                 fixture.apis.appliedRefs().stream().map(ObjectRef::kind).toList();
         assertEquals(
                 kinds.stream()
-                        .sorted(java.util.Comparator.comparing(List.of(
+                        .sorted(java.util.Comparator.comparingInt(List.of(
                                 "Namespace", "ConfigMap", "Deployment", "ValidatingWebhookConfiguration")::indexOf))
                         .toList(),
                 kinds);
