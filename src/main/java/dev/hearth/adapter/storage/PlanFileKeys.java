@@ -3,6 +3,7 @@ package dev.hearth.adapter.storage;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The keys of a plan file, in the order in which they are written. docs/plan-file.md documents each of them. */
 final class PlanFileKeys {
@@ -23,7 +24,13 @@ final class PlanFileKeys {
             "argo-cd",
             "advanced",
             "accepted",
-            "mend");
+            "remediate");
+    /** The released name of {@code remediate}. It is still read, but not written. */
+    static final String REMEDIATE_ALIAS = "mend";
+
+    static final List<String> ROOT_WITH_ALIASES =
+            Stream.concat(ROOT.stream(), Stream.of(REMEDIATE_ALIAS)).toList();
+
     static final List<String> NETWORK =
             List.of("subnet", "gateway", "dns", "dhcp", "reserved", "vip", "pool", "traefik", "api-name");
     static final List<String> SSH = List.of("user", "port", "login", "key", "sudo", "jump");

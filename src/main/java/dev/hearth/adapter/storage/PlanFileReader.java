@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.yaml.snakeyaml.nodes.MappingNode;
 
 /** Converts the YAML of a plan file to a draft. Values are kept exactly as written. */
@@ -23,7 +24,7 @@ final class PlanFileReader {
 
     static PlanFileStore.ReadResult read(MappingNode root) {
         List<Problem> problems = new ArrayList<>();
-        PlanFileSection plan = new PlanFileSection(root, "", PlanFileKeys.ROOT, problems);
+        PlanFileSection plan = new PlanFileSection(root, "", PlanFileKeys.ROOT_WITH_ALIASES, problems);
         checkSchema(plan.text("schema"), problems);
         ClusterDraft draft = new ClusterDraft(
                 plan.text("name"),
@@ -34,7 +35,7 @@ final class PlanFileReader {
                         .toList(),
                 PlatformSectionReader.read(plan),
                 readAdvanced(plan.section("advanced", PlanFileKeys.ADVANCED)),
-                new PreflightDecisions(new HashSet<>(plan.texts("accepted")), new HashSet<>(plan.texts("mend"))));
+                new PreflightDecisions(new HashSet<>(plan.texts("accepted")), readRemediations(plan)));
         return new PlanFileStore.ReadResult(draft, problems);
     }
 
@@ -45,7 +46,7 @@ final class PlanFileReader {
 
     /** Returns the value of the top-level schema key without validating anything else. */
     static String readSchema(MappingNode root) {
-        return new PlanFileSection(root, "", PlanFileKeys.ROOT, new ArrayList<>()).text("schema");
+        return new PlanFileSection(root, "", PlanFileKeys.ROOT_WITH_ALIASES, new ArrayList<>()).text("schema");
     }
 
     private static void checkSchema(String found, List<Problem> problems) {
@@ -99,5 +100,11 @@ final class PlanFileReader {
                 section.lists("registries"),
                 new ClusterDraft.Acme(
                         section.text("acme-staging"), section.text("acme-production"), section.text("acme-ca")));
+    }
+
+    private static Set<String> readRemediations(PlanFileSection plan) {
+        Set<String> ids = new HashSet<>(plan.texts("remediate"));
+        ids.addAll(plan.texts(PlanFileKeys.REMEDIATE_ALIAS));
+        return ids;
     }
 }

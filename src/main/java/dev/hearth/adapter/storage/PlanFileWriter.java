@@ -40,7 +40,7 @@ final class PlanFileWriter {
         putPlatform(root, draft.platform());
         put(root, "advanced", advanced(draft.advanced()));
         put(root, "accepted", scalarList(draft.decisions().accepted()));
-        put(root, "mend", scalarList(draft.decisions().remediations()));
+        put(root, "remediate", scalarList(draft.decisions().remediations()));
         return HEADER + YamlTree.toYaml(mapping(root));
     }
 

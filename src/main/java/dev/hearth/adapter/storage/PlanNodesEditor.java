@@ -46,7 +46,8 @@ final class PlanNodesEditor {
         list.get().getValue().clear();
         list.get().getValue().addAll(after);
         retainIds(root, "accepted", draft.decisions().accepted());
-        retainIds(root, "mend", draft.decisions().remediations());
+        retainIds(root, "remediate", draft.decisions().remediations());
+        retainIds(root, PlanFileKeys.REMEDIATE_ALIAS, draft.decisions().remediations());
         String edited = YamlTree.toYaml(root);
         return PlanFileReader.read(YamlTree.parse(edited)).draft().equals(expected)
                 ? Optional.of(edited)
