@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import dev.hearth.app.cli.HearthCommand;
+import dev.hearth.bootstrap.JacksonJsonFormat;
+import dev.hearth.cli.HearthCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -11,8 +13,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Writes the man page and bash's completion from the commands themselves: {@code java -cp 'jars/*' Manual.java FOLDER
- * VERSION}.
+ * Generates the man page and the Bash completion from the command definitions: {@code java -cp 'jars/*' Manual.java
+ * FOLDER VERSION}.
  */
 final class Manual {
     private Manual() {}
@@ -26,14 +28,15 @@ final class Manual {
                 () -> {
                     throw new IllegalStateException();
                 },
-                opening -> 0));
+                new JacksonJsonFormat(),
+                request -> 0));
         commands.getCommandSpec().name("hearth");
         Files.writeString(
                 folder.resolve("hearth.bash"),
                 AutoComplete.bash("hearth", commands).replaceFirst("^#!.*\n", ""));
         StringBuilder page = new StringBuilder(
                 ".TH HEARTH 1 \"\" \"Hearth " + arguments[1]
-                        + "\" \"User Commands\"\n.SH NAME\nhearth \\- turns a few Linux machines at home into a k3s HA cluster\n.SH SYNOPSIS\n");
+                        + "\" \"User Commands\"\n.SH NAME\nhearth \\- build a highly available k3s cluster on a few Linux machines\n.SH SYNOPSIS\n");
         page.append(".B hearth\n[\\fIFILE\\fR]\n.br\n.B hearth\n\\fICOMMAND\\fR ...\n.SH DESCRIPTION\n")
                 .append(text(commands.getCommandSpec().usageMessage().description()))
                 .append('\n');
@@ -45,35 +48,38 @@ final class Manual {
                 .SH EXIT STATUS
                 .TP
                 0
-                done, or nothing to do
+                Success, or nothing to do.
                 .TP
                 1
-                failed; the problem was printed. status: degraded
+                The command failed and printed the error. For status: the cluster is degraded.
                 .TP
                 2
-                there are changes (plan, \\-\\-dry\\-run); the kit is stale (kit check); broken (status)
+                For plan and \\-\\-dry\\-run: changes are pending. For kit check: the recovery kit is out of date.
+                For status: the cluster is broken. For replicas: there are suggestions.
+                For adopt: the plan file needs to be completed.
                 .TP
                 3
-                refused, or the checks found something to decide; nothing was changed on any node
+                The command was refused, or preflight checks need a decision. No node was changed.
+                For status and kit check: the check could not be performed.
                 .TP
                 64
-                the command was not understood
+                The command line is invalid, or the plan file is missing or invalid.
                 .TP
                 130
-                stopped
+                The command was interrupted.
                 .SH FILES
                 .TP
                 \\fI~/.local/share/hearth\\fR
-                clusters, drafts, journals, kubeconfigs
+                Clusters, drafts, journals and kubeconfigs.
                 .TP
                 \\fI~/.config/hearth\\fR
-                preferences, pinned host keys
+                Preferences and pinned SSH host keys.
                 .TP
                 \\fI~/.cache/hearth\\fR
-                downloads
+                Cached downloads.
                 .TP
                 \\fI/usr/share/doc/hearth/plan-file.md\\fR
-                every key of a plan file and of a file of passwords, with examples
+                Reference for plan files and secrets files, with examples.
                 .SH SEE ALSO
                 .BR ssh (1),
                 .BR age (1)
@@ -82,11 +88,15 @@ final class Manual {
     }
 
     private static void commands(CommandSpec spec, StringBuilder page) {
-        for (CommandLine sub : spec.subcommands().values()) {
+        // A command with an alias is in the map twice.
+        for (CommandLine sub : new LinkedHashSet<>(spec.subcommands().values())) {
             CommandSpec command = sub.getCommandSpec();
             page.append(".SS ").append(text(command.qualifiedName(" ")));
             command.positionalParameters().forEach(each -> page.append(" ").append(text(each.paramLabel())));
             page.append("\n").append(text(command.usageMessage().description())).append("\n");
+            for (String alias : command.aliases()) {
+                page.append("Alias: ").append(text(alias)).append(".\n");
+            }
             arguments(command, page);
             commands(command, page);
         }
@@ -113,7 +123,7 @@ final class Manual {
                 .append("\n");
     }
 
-    /** A dot or an apostrophe at the start of a line is a request of roff's, a backslash begins one. */
+    /** Escapes text for roff, where a leading dot or apostrophe starts a request and a backslash an escape. */
     private static String text(String... lines) {
         return String.join(" ", lines).replace("\\", "\\\\").replace("-", "\\-").replaceAll("(?m)^([.'])", "\\\\&$1");
     }

@@ -41,7 +41,7 @@ record CliSelfCheck(Supplier<? extends Adapters> adaptersFactory) {
                 .setErr(out)
                 .execute(args);
         if (exitCode != expectedExitCode) {
-            throw new IllegalStateException(args[0] + " ended with " + exitCode + ": " + output);
+            throw new IllegalStateException(args[0] + " exited with " + exitCode + ": " + output);
         }
     }
 }

@@ -125,7 +125,7 @@ final class InstallationSelfCheck {
         inspection.startPractice();
         inspection.renderAllPages();
         RunState finalState =
-                inspection.buildCluster().orElseThrow(() -> new IllegalStateException("the bootstrap did not end"));
+                inspection.buildCluster().orElseThrow(() -> new IllegalStateException("the build timed out"));
         if (!finalState.outcome().equals(Optional.of(RunEvent.Outcome.READY))) {
             throw new IllegalStateException(finalState.outcome() + " " + collectProblems(finalState));
         }
@@ -153,14 +153,14 @@ final class InstallationSelfCheck {
                 // point.
             }
         }
-        return missing.isEmpty() ? methods + " methods" : "gone: " + missing;
+        return missing.isEmpty() ? methods + " methods" : "missing: " + missing;
     }
 
     /** Returns the resident memory of the process, if the system reports it (proc(5), VmRSS). */
     private static String describeMemory() throws IOException {
         Path status = Path.of("/proc/self/status");
         if (!Files.exists(status)) {
-            return "not told by this system";
+            return "not reported by this system";
         }
         try (Stream<String> lines = Files.lines(status)) {
             return lines.filter(line -> line.startsWith("VmRSS:"))
