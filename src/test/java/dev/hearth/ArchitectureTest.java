@@ -18,6 +18,10 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import dev.hearth.application.Adapters;
+import dev.hearth.application.ClusterPorts;
+import dev.hearth.application.UseCases;
+import dev.hearth.cli.HearthCommand;
 import dev.hearth.engine.plan.Step;
 import java.util.Set;
 
@@ -55,8 +59,7 @@ class ArchitectureTest {
                     "java.text..",
                     "java.math..",
                     JSPECIFY)
-            .because(
-                    "what the user asks for is decided without files, threads, clocks or libraries, so that every rule is a table in a test");
+            .because("domain rules use no files, threads, clocks or libraries, so they can be tested as plain values");
 
     @ArchTest
     static final ArchRule ENGINE_CORE_IS_PURE = classes()
@@ -79,7 +82,8 @@ class ArchitectureTest {
                     "java.nio.charset..",
                     "java.security..",
                     JSPECIFY)
-            .because("the scheduler and the fold are replayed from journals and run on thousands of random graphs");
+            .because(
+                    "the scheduler and the run state are replayed from journals and tested on thousands of random graphs");
 
     @ArchTest
     static final ArchRule EXECUTION_DEPENDS_ONLY_ON_ENGINE_CORE = classes()
@@ -94,7 +98,7 @@ class ArchitectureTest {
                     "java..",
                     "org.slf4j..",
                     JSPECIFY)
-            .because("the engine knows steps, not Kubernetes");
+            .because("the engine runs any steps and is independent of Kubernetes");
 
     @ArchTest
     static final ArchRule PORTS_DEPEND_ONLY_ON_DOMAIN = classes()
@@ -103,7 +107,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("dev.hearth.port..", "dev.hearth.support..", "dev.hearth.domain..", "java..", JSPECIFY)
-            .because("a port is in the field's terms, whatever library stands behind it");
+            .because("a port is expressed in domain terms, whichever library implements it");
 
     @ArchTest
     static final ArchRule MANIFEST_DEPENDENCIES = classes()
@@ -122,8 +126,7 @@ class ArchitectureTest {
                     "io.fabric8.kubernetes.client.utils..",
                     "java..",
                     JSPECIFY)
-            .because(
-                    "objects are built from typed models and serialised, never pasted, and building them asks nobody anything");
+            .because("manifests are serialized from typed models, without string concatenation or I/O");
 
     @ArchTest
     static final ArchRule NODE_DEPENDENCIES = classes()
@@ -138,7 +141,7 @@ class ArchitectureTest {
                     "dev.hearth.support..",
                     "java..",
                     JSPECIFY)
-            .because("what is said to a node is the same for the recipe, for preflight and for practice");
+            .because("provisioning, preflight and the simulator share the same node commands");
 
     @ArchTest
     static final ArchRule PROVISION_DEPENDENCIES = classes()
@@ -159,7 +162,7 @@ class ArchitectureTest {
                     "dev.hearth.sealing..",
                     "java..",
                     JSPECIFY)
-            .because("a step is tested with fakes and runs in practice: it reaches the world through ports alone");
+            .because("steps use only ports, so they also run on the simulator");
 
     @ArchTest
     static final ArchRule SEALING_DEPENDENCIES = classes()
@@ -182,8 +185,7 @@ class ArchitectureTest {
                     "java.time..",
                     "javax.crypto..",
                     JSPECIFY)
-            .because(
-                    "what is sealed today must open in ten years: nothing but the platform's own cryptography stands in between");
+            .because("sealed secrets must stay readable for years, so sealing uses only the JDK's cryptography");
 
     @ArchTest
     static final ArchRule PREFLIGHT_DEPENDENCIES = classes()
@@ -200,7 +202,7 @@ class ArchitectureTest {
                     "java..",
                     "org.slf4j..",
                     JSPECIFY)
-            .because("rules over evidence are tables");
+            .because("preflight checks evaluate collected facts, so they can be tested without machines");
 
     @ArchTest
     static final ArchRule I18N_DEPENDENCIES = classes()
@@ -209,7 +211,7 @@ class ArchitectureTest {
             .should()
             .onlyDependOnClassesThat()
             .resideInAnyPackage("dev.hearth.i18n..", "dev.hearth.domain..", "java..", JSPECIFY)
-            .because("the command line reads the same sentences as the window, without a toolkit");
+            .because("the CLI uses the same texts as the window, without JavaFX");
 
     @ArchTest
     static final ArchRule ADAPTERS_USE_NO_HIGHER_LAYER = noClasses()
@@ -224,14 +226,14 @@ class ArchitectureTest {
                             "dev.hearth.support..",
                             "dev.hearth.engine..")))
             .allowEmptyShould(true)
-            .because("an adapter translates one library into one port");
+            .because("an adapter only implements ports with one library");
 
     @ArchTest
     static final ArchRule ADAPTERS_ARE_INDEPENDENT = slices().matching("dev.hearth.adapter.(*)..")
             .should()
             .notDependOnEachOther()
             .allowEmptyShould(true)
-            .because("each can be replaced alone");
+            .because("each adapter can be replaced on its own");
 
     @ArchTest
     static final ArchRule JSCH_IS_CONFINED = noClasses()
@@ -240,7 +242,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.jcraft..")
-            .because("machines and Git over SSH, and the check of host keys that they share, know that jsch exists");
+            .because("only the SSH and Git adapters, and the host key check that they share, use JSch");
 
     @ArchTest
     static final ArchRule JGIT_IS_CONFINED = noClasses()
@@ -249,7 +251,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("org.eclipse.jgit..")
-            .because("only adapter.git knows that JGit exists");
+            .because("only the Git adapter uses JGit");
 
     @ArchTest
     static final ArchRule AGE_IS_CONFINED = noClasses()
@@ -258,7 +260,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.exceptionfactory..", "com.password4j..")
-            .because("only adapter.kit knows how kits are encrypted");
+            .because("only the recovery kit adapter depends on how kits are encrypted");
 
     @ArchTest
     static final ArchRule KEYRING_IS_CONFINED = noClasses()
@@ -267,7 +269,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("com.github.javakeyring..", "org.freedesktop..", "com.sun.jna..")
-            .because("only adapter.keychain knows which keychain there is");
+            .because("only the keychain adapter depends on the operating system's keychain");
 
     @ArchTest
     static final ArchRule FABRIC8_IS_CONFINED = noClasses()
@@ -276,7 +278,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.fabric8..")
-            .because("only adapter.kube speaks to an API server");
+            .because("only the Kubernetes adapter calls the API server, and manifests use only Fabric8's models");
 
     @ArchTest
     static final ArchRule DNS_LIBRARIES_ARE_CONFINED = noClasses()
@@ -285,7 +287,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("software.amazon..", "org.xbill..")
-            .because("only adapter.dns speaks to providers and name servers");
+            .because("only the DNS adapter contacts DNS providers and name servers");
 
     @ArchTest
     static final ArchRule JACKSON_IS_CONFINED = noClasses()
@@ -294,7 +296,7 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("com.fasterxml..")
-            .because("formats are an adapter's business");
+            .because("serialization formats belong to adapters");
 
     @ArchTest
     static final ArchRule SIMULATOR_DEPENDENCIES = noClasses()
@@ -303,8 +305,13 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "dev.hearth.adapter..", "dev.hearth.provision..", "dev.hearth.bootstrap..", "dev.hearth.ui..")
-            .because("practice plays the ports; the code above them is the real one");
+                    "dev.hearth.adapter..",
+                    "dev.hearth.provision..",
+                    "dev.hearth.bootstrap..",
+                    "dev.hearth.application..",
+                    "dev.hearth.cli..",
+                    "dev.hearth.ui..")
+            .because("the simulator replaces only the ports, and the code above them is the real code");
 
     @ArchTest
     static final ArchRule UI_DEPENDENCIES = noClasses()
@@ -321,15 +328,65 @@ class ArchitectureTest {
                     "dev.hearth.sealing..",
                     "dev.hearth.simulator..",
                     "dev.hearth.bootstrap..",
+                    "dev.hearth.cli..",
                     "dev.hearth.engine.execution..")
-            .because("the window shows plans and events; what makes them is wired behind the Adapters");
+            .because("the window is a client of the application layer and is independent of the CLI");
+
+    @ArchTest
+    static final ArchRule CLI_DEPENDENCIES = noClasses()
+            .that()
+            .resideInAPackage("dev.hearth.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.hearth.adapter..",
+                    "dev.hearth.provision..",
+                    "dev.hearth.preflight..",
+                    "dev.hearth.node..",
+                    "dev.hearth.manifest..",
+                    "dev.hearth.sealing..",
+                    "dev.hearth.simulator..",
+                    "dev.hearth.bootstrap..",
+                    "dev.hearth.ui..",
+                    "dev.hearth.engine.execution..",
+                    "javafx..")
+            .because("the CLI is a client of the application layer and is independent of the window");
+
+    @ArchTest
+    static final ArchRule APPLICATION_DEPENDENCIES = noClasses()
+            .that()
+            .resideInAPackage("dev.hearth.application..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "dev.hearth.adapter..",
+                    "dev.hearth.simulator..",
+                    "dev.hearth.bootstrap..",
+                    "dev.hearth.ui..",
+                    "dev.hearth.cli..",
+                    "javafx..",
+                    "picocli..")
+            .because("use cases are the same for the window and the CLI, and for real and simulated homelabs");
+
+    @ArchTest
+    static final ArchRule ONLY_COMPOSITION_CODE_SEES_ALL_PORTS = noClasses()
+            .that()
+            .resideOutsideOfPackages("dev.hearth.bootstrap..", "dev.hearth.ui.window..")
+            .and()
+            .doNotBelongToAnyOf(Adapters.class, UseCases.class, ClusterPorts.class, HearthCommand.class)
+            .and()
+            .doNotHaveSimpleName("CommandDispatcher")
+            .should()
+            .dependOnClassesThat()
+            .belongToAnyOf(Adapters.class, UseCases.class)
+            .because("a view model or command receives only the use cases and ports that it needs");
 
     @ArchTest
     static final ArchRule PAGES_ARE_INDEPENDENT = slices().matching("dev.hearth.ui.page.(*)..")
             .should()
             .notDependOnEachOther()
             .allowEmptyShould(true)
-            .because("a page is a lens on the draft, so pages can come, go and be reordered");
+            .because("pages share only the draft, so they can be added, removed and reordered");
 
     @ArchTest
     static final ArchRule VIEW_MODELS_NEED_NO_TOOLKIT = noClasses()
@@ -340,7 +397,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "javafx.scene..", "javafx.stage..", "javafx.application..", "javafx.concurrent..", "javafx.css..")
             .allowEmptyShould(true)
-            .because("pages are tested as plain values, in milliseconds");
+            .because("view models are tested without starting JavaFX");
 
     @ArchTest
     static final ArchRule ONLY_ONE_CLASS_CALLS_PLATFORM = noClasses()
@@ -349,13 +406,13 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("javafx.application.Platform")
-            .because("whoever jumps threads does it in one place, where it can be batched and watched");
+            .because("switching to the FX thread happens in one place, where it can be batched and monitored");
 
     @ArchTest
     static final ArchRule NO_PACKAGE_CYCLES = slices().matching("dev.hearth.(**)")
             .should()
             .beFreeOfCycles()
-            .because("a room that needs its user is not a room");
+            .because("a package must be understandable without the packages that use it");
 
     @ArchTest
     static final ArchRule STEPS_ARE_STATELESS = classes()
@@ -368,7 +425,7 @@ class ArchitectureTest {
             .andShould()
             .resideInAPackage("dev.hearth.provision..")
             .allowEmptyShould(true)
-            .because("a step is asked again and again; what it remembers would be a lie the second time");
+            .because("a step is probed repeatedly, and any state that it kept would be stale");
 
     @ArchTest
     static final ArchRule NO_LEGACY_OR_INTERNAL_APIS = noClasses()
@@ -376,7 +433,7 @@ class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAnyPackage(
                     "javafx.fxml..", "java.awt..", "javax.swing..", "sun..", "com.sun..", "java.util.logging..")
-            .because("one toolkit, one logger, no internals");
+            .because("Hearth uses one UI toolkit, one logging API and no JDK internals");
 
     @ArchTest
     static final ArchRule SHORT_CONSTRUCTORS = constructors()
@@ -384,13 +441,14 @@ class ArchitectureTest {
             .areDeclaredInClassesThat()
             .areNotRecords()
             .should(haveAtMostParameters(7))
-            .because("more than seven things is a missing name");
+            .because("a longer parameter list indicates a missing abstraction");
 
     @ArchTest
     static final ArchRule NO_VAGUE_CLASS_SUFFIXES = noClasses()
             .should()
             .haveNameMatching(".*((?<!Cert|Key|Trust)Manager|Helper|Util|Utils|Impl)$")
-            .because("such a name says nothing about what the class is for; cert-manager is called so");
+            .because(
+                    "these suffixes do not describe a role; CertManager, KeyManager and TrustManager are upstream names");
 
     private static ArchCondition<JavaConstructor> haveAtMostParameters(int count) {
         return new ArchCondition<>("have at most " + count + " parameters") {
