@@ -5,11 +5,14 @@ import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.RunPlan;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.StackTraceCode;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.ui.fx.BatchingQueue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 
@@ -39,7 +42,7 @@ public final class DryRunTask {
          */
         void onEntries(PreparedPlan prepared, List<JournalEntry> entries);
 
-        /** Called if the plan could not be created. */
+        /** Called if the plan could not be created or started. */
         void onFailed(Problem problem);
     }
 
@@ -88,15 +91,33 @@ public final class DryRunTask {
                     line -> {});
             ui.execute(() -> registerRun(ownGeneration, started));
         } catch (ProblemException e) {
-            ui.execute(() -> {
-                if (ownGeneration == generation) {
-                    active = false;
-                    listener.onFailed(e.problem());
-                }
-            });
+            fail(ownGeneration, listener, e.problem());
+        } catch (RuntimeException e) {
+            // The exception's message is omitted, because only the fault handler redacts secrets. That handler also
+            // saves the report.
+            fail(
+                    ownGeneration,
+                    listener,
+                    Problem.blocking(
+                            ProblemCode.HEARTH_FAULT,
+                            Map.of(
+                                    "fault",
+                                    StackTraceCode.of(e),
+                                    "found",
+                                    e.getClass().getSimpleName())));
+            throw e;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void fail(int ownGeneration, Listener listener, Problem problem) {
+        ui.execute(() -> {
+            if (ownGeneration == generation) {
+                active = false;
+                listener.onFailed(problem);
+            }
+        });
     }
 
     /** Stores the handle of a started run, or cancels the run if it has been superseded. */

@@ -3,12 +3,14 @@ package dev.hearth.ui.dryrun;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.UiSamples;
@@ -24,6 +26,7 @@ class DryRunTaskTest {
     private final FakeAdapters adapters = new FakeAdapters();
     private final Deque<Runnable> fxQueue = new ArrayDeque<>();
     private final List<List<JournalEntry>> batches = new ArrayList<>();
+    private final List<ProblemCode> failures = new ArrayList<>();
     private final DryRunTask task = new DryRunTask(adapters.useCases().runPlan(), Runnable::run, fxQueue::add);
 
     private final DryRunTask.Listener listener = new DryRunTask.Listener() {
@@ -37,7 +40,7 @@ class DryRunTaskTest {
 
         @Override
         public void onFailed(Problem problem) {
-            throw new AssertionError(problem);
+            failures.add(problem.code());
         }
     };
 
@@ -91,5 +94,19 @@ class DryRunTaskTest {
         task.cancel();
         drainFxQueue();
         assertEquals(List.of(), batches);
+    }
+
+    @Test
+    void endsAndReportsFailureAfterRuntimeException() {
+        assertThrows(
+                IllegalStateException.class,
+                () -> task.start(
+                        () -> {
+                            throw new IllegalStateException();
+                        },
+                        listener));
+        drainFxQueue();
+        assertFalse(task.isRunning());
+        assertEquals(List.of(ProblemCode.HEARTH_FAULT), failures);
     }
 }

@@ -70,7 +70,7 @@ public final class FakeAdapters extends ForwardingAdapters implements ClusterSto
     public PlanFileStore.ReadResult planFile = new PlanFileStore.ReadResult(UiSamples.draft(), List.of());
     public DnsCredentialTester dnsCredentialTests = (rehearsal, watcher) ->
             new DnsCredentialTester.Result(new DnsApi.DnsZone("Z1", rehearsal.domain()), List.of(), 0, null, true);
-    public Optional<Secret> adminPassword = Optional.empty();
+
     public final FakeRecoveryKits recoveryKits = new FakeRecoveryKits();
     public Keychain keychain = new FakeKeychain();
     public final FakeGitRemotes git = new FakeGitRemotes();

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.ui.testing;
 
-import dev.hearth.application.AccessCluster;
 import dev.hearth.application.AddNode;
 import dev.hearth.application.BuildCluster;
 import dev.hearth.application.CheckHealth;
@@ -28,7 +27,6 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.ReleaseFile;
 import dev.hearth.domain.release.Releases;
-import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.ArtifactRepository;
@@ -207,21 +205,6 @@ final class ScriptedUseCases extends UseCases {
             @Override
             public String render(ClusterSpec spec) {
                 return SCRIPT;
-            }
-        };
-    }
-
-    @Override
-    public AccessCluster accessCluster() {
-        return new AccessCluster(ports, adapters.clusters(), adapters.kubeconfigs()) {
-            @Override
-            public Optional<Secret> adminPassword(String cluster) {
-                return adapters.adminPassword;
-            }
-
-            @Override
-            public void deleteAdminPassword(String cluster) {
-                adapters.adminPassword = Optional.empty();
             }
         };
     }

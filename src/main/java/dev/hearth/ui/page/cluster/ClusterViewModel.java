@@ -70,6 +70,8 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private boolean userSelected;
     private boolean outdated;
     private int generation;
+    private long lastHealthRequest;
+    private long shownHealthRequest;
 
     /**
      * Creates the view model.
@@ -308,13 +310,16 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
                 live.stateProperty().getValue().map(now -> now.applyTo(found)).orElse(found)));
     }
 
+    /** Starts a health check. Checks can overlap, so a result is dropped if that of a later check is already shown. */
     private void fetchHealth() {
+        long request = ++lastHealthRequest;
         int startedGeneration = generation;
         currentSpec.ifPresent(spec -> context.background().execute(() -> {
             try {
                 ClusterHealth found = monitoring.checkHealth().check(spec);
                 context.ui().execute(() -> {
-                    if (startedGeneration == generation) {
+                    if (startedGeneration == generation && request > shownHealthRequest) {
+                        shownHealthRequest = request;
                         lastHealth = Optional.of(found);
                         mergeLiveHealth();
                         recompute();
@@ -322,7 +327,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
                     }
                 });
             } catch (ProblemException e) {
-                LOG.info("how {} is cannot be asked: {}", spec.name(), e.getMessage());
+                LOG.info("Cannot check the health of {}: {}", spec.name(), e.getMessage());
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

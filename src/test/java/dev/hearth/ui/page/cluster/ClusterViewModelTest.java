@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.cluster.Quorum;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.FieldPath;
@@ -314,5 +315,18 @@ class ClusterViewModelTest {
         fake.advanceTime(Duration.ofSeconds(30));
         fake.completeDryRun(Map.of());
         assertEquals(List.of(), problems());
+    }
+
+    @Test
+    void olderHealthResultDoesNotReplaceNewerOne() {
+        model.onEnter();
+        fake.reportNodes("True", "True", "True");
+        fake.duringNextHealthCheck = () -> {
+            fake.health = new ClusterHealth(true, new Quorum(3), 2, Set.of("node3"), false, Map.of());
+            fake.reportNodes("True", "True", "Unknown");
+        };
+        fake.completeDryRun(Map.of());
+        assertEquals(2, fake.healthCheckCount);
+        assertFalse(model.healthProperty().getValue().orElseThrow().ingressReachable());
     }
 }

@@ -102,6 +102,9 @@ final class FakeMonitoredCluster {
 
     int planCount;
     int healthCheckCount;
+    /** Runs after the next health check has determined its result, and before it returns. */
+    Runnable duringNextHealthCheck = () -> {};
+
     Optional<Problem> failure = Optional.empty();
     ClusterHealth health;
     EtcdSnapshotListing snapshots = new EtcdSnapshotListing(List.of(), Map.of());
@@ -228,7 +231,11 @@ final class FakeMonitoredCluster {
                             @Override
                             public ClusterHealth check(ClusterSpec spec) {
                                 healthCheckCount++;
-                                return health;
+                                ClusterHealth result = health;
+                                Runnable hook = duringNextHealthCheck;
+                                duringNextHealthCheck = () -> {};
+                                hook.run();
+                                return result;
                             }
 
                             @Override

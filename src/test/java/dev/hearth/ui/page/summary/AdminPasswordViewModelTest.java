@@ -3,18 +3,30 @@ package dev.hearth.ui.page.summary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearth.bootstrap.PracticeAdapters;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.provision.argocd.PasswordFile;
 import dev.hearth.ui.page.summary.AdminPasswordViewModel.Phase;
-import dev.hearth.ui.testing.FakeAdapters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class AdminPasswordViewModelTest {
-    private final FakeAdapters adapters = new FakeAdapters();
+    private final PracticeAdapters adapters = PracticeAdapters.create();
     private final AdminPasswordViewModel password =
             new AdminPasswordViewModel(adapters.useCases().accessCluster(), Runnable::run, Runnable::run);
+
+    @AfterEach
+    void closeAdapters() {
+        adapters.close();
+    }
+
+    private PasswordFile passwordFile() throws ProblemException {
+        return PasswordFile.ofArgoCd(adapters.clusters().folder("home"));
+    }
 
     private Phase phase() {
         return password.stateProperty().getValue().phase();
@@ -24,13 +36,13 @@ class AdminPasswordViewModelTest {
         return password.stateProperty().getValue().password();
     }
 
-    private void open() {
-        adapters.adminPassword = Optional.of(Secret.of("canary-admin"));
+    private void open() throws ProblemException {
+        passwordFile().write(Secret.of("canary-admin"));
         password.checkStored("home");
     }
 
     @Test
-    void revealsPasswordOnlyOnRequest() {
+    void revealsPasswordOnlyOnRequest() throws ProblemException {
         open();
         assertEquals(Phase.STORED, phase());
         assertEquals(Optional.empty(), revealedPassword());
@@ -43,7 +55,7 @@ class AdminPasswordViewModelTest {
     }
 
     @Test
-    void deletesOnlyAfterConfirmation() {
+    void deletesOnlyAfterConfirmation() throws ProblemException {
         open();
         password.delete("home");
         password.reveal("home");
@@ -53,11 +65,11 @@ class AdminPasswordViewModelTest {
         assertEquals(Phase.CONFIRMING_DELETE, phase());
         password.cancelDelete();
         password.delete("home");
-        assertEquals(Optional.of(Secret.of("canary-admin")), adapters.adminPassword);
+        assertEquals(Optional.of(Secret.of("canary-admin")), passwordFile().read());
         password.requestDelete();
         password.delete("home");
         assertEquals(Phase.DELETED, phase());
-        assertEquals(Optional.empty(), adapters.adminPassword);
+        assertEquals(Optional.empty(), passwordFile().read());
         assertEquals(Optional.empty(), revealedPassword());
         password.hide();
         password.checkStored("home");
@@ -68,11 +80,11 @@ class AdminPasswordViewModelTest {
     }
 
     @Test
-    void discardsPasswordLoadedAfterPageIsHidden() {
+    void discardsPasswordLoadedAfterPageIsHidden() throws ProblemException {
         List<Runnable> pending = new ArrayList<>();
         AdminPasswordViewModel slow =
                 new AdminPasswordViewModel(adapters.useCases().accessCluster(), pending::add, Runnable::run);
-        adapters.adminPassword = Optional.of(Secret.of("canary-admin"));
+        passwordFile().write(Secret.of("canary-admin"));
         slow.checkStored("home");
         pending.removeFirst().run();
         slow.reveal("home");

@@ -45,7 +45,7 @@ class WelcomeViewModelTest {
     private final List<Optional<String>> storedNames = new ArrayList<>();
     private final List<BuildStage> stages = new ArrayList<>();
     private final FakeDesktopIntegration desktop = new FakeDesktopIntegration();
-    private final WelcomeViewModel welcome = createViewModel();
+    private WelcomeViewModel welcome = createViewModel();
 
     private WelcomeViewModel createViewModel() {
         DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
@@ -71,6 +71,7 @@ class WelcomeViewModelTest {
         Files.writeString(store.folder("damaged").resolve("draft.yaml"), "name: [damaged");
         Files.writeString(store.folder("newer").resolve("draft.yaml"), "schema: 2\nname: newer\n");
         adapters.clusters = store;
+        welcome = createViewModel();
         welcome.onEnter();
         assertEquals(
                 List.of("fine"),
@@ -90,6 +91,7 @@ class WelcomeViewModelTest {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
         adapters.clusters = store;
+        welcome = createViewModel();
         welcome.open(store.list().getFirst());
         welcome.create();
         assertEquals(List.of(Optional.of("home"), Optional.empty()), storedNames);
@@ -100,6 +102,7 @@ class WelcomeViewModelTest {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
         adapters.clusters = store;
+        welcome = createViewModel();
         welcome.open(store.list().getFirst());
         store.markBuilt("home", UiSamples.NOW);
         welcome.open(store.list().getFirst());
@@ -114,6 +117,7 @@ class WelcomeViewModelTest {
         store.save(UiSamples.draft());
         store.save(UiSamples.draft().withName("attic"));
         adapters.clusters = store;
+        welcome = createViewModel();
         adapters.journals.put("home", UiSamples.interruptedRun(UiSamples.NOW));
         welcome.onEnter();
         assertEquals(
@@ -137,6 +141,7 @@ class WelcomeViewModelTest {
         store.save(UiSamples.draft());
         store.markBuilt("home", UiSamples.NOW);
         adapters.clusters = store;
+        welcome = createViewModel();
         open("name: home\nnodes:\n  - {name: node1, host: 192.168.1.11}\n");
         open("name: home\nnodes:\n  - {name: node1, host: 10.0.0.1}\n");
         assertEquals(List.of(Optional.of("home"), Optional.empty()), storedNames);
@@ -148,6 +153,7 @@ class WelcomeViewModelTest {
         FolderClusterStore store = new FolderClusterStore(home);
         store.save(UiSamples.draft());
         adapters.clusters = store;
+        welcome = createViewModel();
         welcome.onEnter();
         Files.writeString(store.folder("home").resolve("draft.yaml"), "- no");
         welcome.open(welcome.recentProperty().get().getFirst());
@@ -177,6 +183,7 @@ class WelcomeViewModelTest {
     @Test
     void reportsUnparsablePlanFileAsSingleProblem() throws Exception {
         adapters.files = new YamlPlanFiles();
+        welcome = createViewModel();
         open("name: home\nnodes:\n\t- name: a\n");
         assertEquals(List.of(ProblemCode.PLAN_FILE_UNREADABLE), codes());
         assertEquals("3", welcome.problems().getValue().getFirst().args().get("line"));
@@ -195,6 +202,7 @@ class WelcomeViewModelTest {
 
     private void open(String plan) throws Exception {
         adapters.files = new YamlPlanFiles();
+        welcome = createViewModel();
         desktop.chosenPath = Optional.of(Files.writeString(home.resolve("plan.yaml"), plan, StandardCharsets.UTF_8));
         welcome.openFile();
     }

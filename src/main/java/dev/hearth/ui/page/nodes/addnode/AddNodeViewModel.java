@@ -36,6 +36,7 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.util.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class AddNodeViewModel implements DryRunTask.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(AddNodeViewModel.class);
+    private static final int DEFAULT_SSH_PORT = 22;
+    private static final int MAX_PORT = 65_535;
     private static final Duration PORT_PROBE_TIMEOUT = Duration.ofSeconds(1);
 
     /** The steps of the dialog, in order. */
@@ -73,7 +76,8 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
     private Optional<PreparedPlan> plan = Optional.empty();
     private DeferredSteps postponed = DeferredSteps.NONE;
     private boolean started;
-    private boolean keepNode;
+    private volatile boolean keepNode;
+    private volatile Subscription runSubscription = Subscription.EMPTY;
     private ClusterDraft previousDraft = ClusterDraft.empty();
     private Consumer<PreparedPlan> startHandler = prepared -> {};
 
@@ -129,6 +133,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
                 .flatMap(spec -> spec.addresses().suggestNodeAddress())
                 .ifPresent(address -> nodes.field("nodes.host").textProperty().set(address.toString()));
         nodes.field("nodes.host").onFocusLost(this::probeSshPort);
+        nodes.field("nodes.ssh.port").onFocusLost(this::probeSshPort);
         probeSshPort();
     }
 
@@ -143,17 +148,18 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
 
     /** Probes the SSH port at the entered address, where the new machine should respond. */
     private void probeSshPort() {
-        Optional<Ipv4> address = Ipv4.parse(host());
+        Optional<Integer> port = sshPort();
+        Optional<Ipv4> address = port.flatMap(valid -> Ipv4.parse(host()));
         sshReachability.set(Optional.empty());
         address.ifPresent(target -> context.background().execute(() -> {
             try {
                 LocalNetwork.TcpProbeResult.State reachState = clusterNodes
                         .ports()
                         .network()
-                        .probeTcp(target, 22, PORT_PROBE_TIMEOUT)
+                        .probeTcp(target, port.orElseThrow(), PORT_PROBE_TIMEOUT)
                         .state();
                 context.ui().execute(() -> {
-                    if (host().equals(target.toString())) {
+                    if (host().equals(target.toString()) && sshPort().equals(port)) {
                         sshReachability.set(Optional.of(reachState));
                     }
                 });
@@ -161,6 +167,19 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
                 Thread.currentThread().interrupt();
             }
         }));
+    }
+
+    /** Returns the new node's own SSH port, or else the cluster's default. Empty if the input is not a port. */
+    private Optional<Integer> sshPort() {
+        String own = draft.get().nodes().get(index).ssh().port().strip();
+        String port = own.isEmpty() ? draft.get().ssh().port().strip() : own;
+        if (port.isEmpty()) {
+            return Optional.of(DEFAULT_SSH_PORT);
+        }
+        return Optional.of(port)
+                .filter(text -> text.matches("[1-9][0-9]{0,4}"))
+                .map(Integer::valueOf)
+                .filter(number -> number <= MAX_PORT);
     }
 
     private String host() {
@@ -290,9 +309,9 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
         stop();
         started = true;
         previousDraft = context.draft().get();
-        context.draft()
+        runSubscription = context.draft()
                 .lastRunProperty()
-                .addListener((observable, oldValue, newValue) -> keepNode = keepNode
+                .subscribe((oldValue, newValue) -> keepNode = keepNode
                         || newValue.filter(run -> run.hasMadeChanges()
                                         || run.outcome()
                                                 .filter(RunEvent.Outcome.READY::equals)
@@ -312,6 +331,8 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
      * be reported missing forever. This method blocks.
      */
     public void revertIfNotJoined() {
+        // The draft outlives this dialog.
+        context.ui().execute(runSubscription::unsubscribe);
 
         try {
             if (!keepNode && clusterStore.load(previousDraft.name()).equals(draft.get())) {

@@ -366,4 +366,48 @@ class AddNodeViewModelIT {
         assertEquals(List.of(), started);
         assertEquals(3, draft.get().nodes().size());
     }
+
+    @Test
+    void stopsFollowingRunsAfterItsRunIsAbandoned() throws Exception {
+        type("nodes.role", "agent");
+        runChecks();
+        fxThread.run(
+                () -> model.nodes().preflight().accept(model.nodes().preflight().unresolvedFindings(), true));
+        fxThread.run(model::next);
+        fxThread.await(
+                "it was looked what changes",
+                () -> model.reviewedPlanProperty().getValue().isPresent());
+        fxThread.run(model::next);
+        adapters.clusters().save(draft.get());
+        RunState run = RunState.of(Plan.of(List.of(), true))
+                .apply(new JournalEntry(
+                        1, adapters.clock().instant(), new RunEvent.RunEnded(RunEvent.Outcome.READY, Duration.ZERO)));
+        ClusterDraft withNode = draft.get();
+        model.revertIfNotJoined();
+        assertEquals(3, adapters.clusters().load(withNode.name()).nodes().size());
+
+        fxThread.run(() -> draft.lastRunProperty().set(Optional.of(run)));
+        adapters.clusters().save(withNode);
+        model.revertIfNotJoined();
+        assertEquals(
+                3,
+                adapters.clusters().load(withNode.name()).nodes().size(),
+                "an unrelated run must not count as the join");
+    }
+
+    @Test
+    void probesConfiguredSshPort() {
+        fxThread.run(() -> {
+            model.stop();
+            clusterNodes.field("ssh.port").textProperty().set("2222");
+            model = new ViewModelFactory(adapters).addNode(context, clusterNodes, clusterNodes::field);
+        });
+        fxThread.await(
+                "the port was probed",
+                () -> model.sshReachabilityProperty().getValue().isPresent());
+        // The simulated machines listen only on port 22.
+        assertEquals(
+                Optional.of(LocalNetwork.TcpProbeResult.State.REFUSED),
+                fxThread.get(() -> model.sshReachabilityProperty().getValue()));
+    }
 }
