@@ -16,10 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The upstream Argo CD manifests, installed in their own namespace and published through Traefik (docs/facts.md, Argo
- * CD).
- */
+/** The upstream Argo CD manifests, in their own namespace and published through Traefik (docs/facts.md, Argo CD). */
 public final class ArgoCdManifests {
     public static final String NAMESPACE = "argocd";
     /** The first label of the web UI's host name. */

@@ -12,8 +12,7 @@ import java.util.Map;
 
 /**
  * Publishes an external service as a Service without a selector plus an EndpointSlice. ExternalName is not used,
- * because Traefik accepts it only with a flag that allows more than is needed (docs/facts.md, Traefik: services
- * outside).
+ * because Traefik accepts it only with an overly permissive flag (docs/facts.md, Traefik: external services).
  */
 final class ExternalServiceManifests {
     private static final String NAME_PREFIX = "outside-";

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Tracks the expiry of the certificates that k3s issues for its own components and for the kubeconfig. They are valid
- * for a year, and k3s renews them only when it starts shortly before they expire (docs/facts.md, k3s: ageing). The
+ * for a year, and k3s renews them only when it starts shortly before they expire (docs/facts.md, k3s: expiry). The
  * certificate served on port 6443 says nothing about them, because it renews itself.
  */
 public final class K3sCertificateExpiry {

@@ -145,10 +145,7 @@ final class ReloadK3sStep implements Step {
                 .flatMap(NodeObjects::flags);
     }
 
-    /**
-     * Describes the TLS SANs that the server's certificate lacks. k3s adds them when it starts (docs/facts.md, k3s:
-     * names in the certificate).
-     */
+    /** Describes the SANs that the certificate lacks. k3s adds them at startup (docs/facts.md, k3s: TLS SANs). */
     private Optional<Message> findMissingSans() throws ProblemException, InterruptedException {
         List<String> missing = new ArrayList<>(NodeConfigs.requiredSans(spec, node));
         ports.network()

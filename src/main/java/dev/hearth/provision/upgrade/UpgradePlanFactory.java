@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * Creates the plan of a k3s patch upgrade: servers first, then agents (Kubernetes version skew policy; docs/facts.md,
- * k3s: ageing).
+ * k3s: upgrades).
  */
 public final class UpgradePlanFactory {
     static final String COMPONENT = "upgrade";
