@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearth.adapter.KnownHosts;
 import dev.hearth.adapter.download.ChecksumLockFile;
 import dev.hearth.adapter.storage.AppFolders;
@@ -187,6 +188,8 @@ class ReleasedStorageTest {
         for (int i = 0; i < journal.entries().size(); i++) {
             JsonNode rewritten =
                     ReleasedJson.parse(json.toLine(journal.entries().get(i)));
+            // Fields may be added, but the released ones must be identical.
+            rewritten.path("changes").forEach(change -> ((ObjectNode) change).remove("affectsAllNodes"));
             String line = lines.get(i);
             ReleasedJson.parse(line)
                     .properties()

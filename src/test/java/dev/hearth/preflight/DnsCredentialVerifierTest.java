@@ -52,7 +52,7 @@ class DnsCredentialVerifierTest {
         assertNull(result.splitHorizon());
         assertEquals(List.of("somebody else's"), account.texts);
         assertEquals(
-                "[ns1.example.com -, ns2.example.com -] [ns1.example.com after 2.0 s, ns2.example.com after 5.0 s]",
+                "[ns1.example.com -, ns2.example.com -] [ns1.example.com (2.0 s), ns2.example.com (5.0 s)]",
                 polls.getFirst() + " " + polls.getLast());
         assertEquals(6, polls.size());
         assertTrue(account.closed);

@@ -62,7 +62,7 @@ class PullImagesStepTest {
                 needed.changes());
         step.apply(cluster);
         assertEquals(Set.of("quay.io/frr:2", "quay.io/metallb/speaker:1"), onNode);
-        assertEquals("2 images to pull", evidenceOf(step.probe(cluster)));
+        assertEquals("2 images present", evidenceOf(step.probe(cluster)));
     }
 
     @Test

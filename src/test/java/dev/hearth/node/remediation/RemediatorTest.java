@@ -105,7 +105,7 @@ class RemediatorTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cpuset cpu memory|a b|a b||well: memory in cgroup.controllers",
+                "cpuset cpu memory|a b|a b||well: memory cgroup is enabled",
                 "cpuset cpu|a b|a b||cp -p /boot/c /boot/c.hearth-D && /boot/c: + cgroup_memory=1 cgroup_enable=memory && systemctl reboot",
                 "cpuset cpu|a cgroup_memory=1|a||cp -p /boot/c /boot/c.hearth-D && /boot/c: + cgroup_enable=memory && systemctl reboot",
                 "cpuset cpu|a cgroup_memory=1 cgroup_enable=memory|a||systemctl reboot",

@@ -454,7 +454,7 @@ class ArgoCdStepsTest {
         fixture.setApplicationStatus("root", SYNCED.replace("Healthy", "Progressing"));
         assertInstanceOf(ProbeResult.Needed.class, step.probe(fixture));
         fixture.setApplicationStatus("root", SYNCED);
-        assertTrue(evidenceOf(step.probe(fixture)).contains("1 pods"));
+        assertTrue(evidenceOf(step.probe(fixture)).contains("1 pod kept running"));
         assertEquals(
                 "false",
                 fixture.textAt(ArgoCdManifests.application("traefik"), "spec", "syncPolicy", "automated", "prune"));

@@ -98,8 +98,7 @@ class TestDnsCredentialStepTest {
                 step(new DnsProvider.Cloudflare(), AcmeServers.LETS_ENCRYPT).probe(context));
         assertEquals("letsencrypt.org", requests.getFirst().caaIdentifier());
         assertTrue(
-                context.log.stream().anyMatch(line -> line.contains("ns2.provider.example after ")),
-                context.log::toString);
+                context.log.stream().anyMatch(line -> line.contains("ns2.provider.example (")), context.log::toString);
     }
 
     @Test

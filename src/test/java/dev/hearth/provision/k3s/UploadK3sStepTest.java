@@ -119,7 +119,7 @@ class UploadK3sStepTest {
     void keepsOtherVersionOnMember() throws Exception {
         setBinaryStamp("1 2 3 before\nold.data=server");
         install("k3s v1.35.9+k3s1");
-        assertEquals("k3s v1.35.9+k3s1, planned v1.36.3+k3s1", evidenceOf(probe()));
+        assertEquals("running k3s v1.35.9+k3s1, plan specifies v1.36.3+k3s1", evidenceOf(probe()));
         install(OTHER);
         assertInstanceOf(ProbeResult.Needed.class, probe(), "the version matches but the checksum differs");
     }

@@ -63,7 +63,7 @@ class WriteRecoveryKitStepTest {
     void writesKitOnceAndVerifiesItOnEveryProbe() throws Exception {
         Files.writeString(folder.resolve("draft.yaml"), "name: home\n");
         Step step = step("USB stick");
-        assertEquals("absent", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
+        assertEquals("recovery kit not written yet", reasonOf(ProbeResult.Needed.class, step.probe(cluster)));
         assertTrue(step.isLocalPreparation(), "another computer may have written it");
         step.apply(cluster);
         assertFalse(step.isLocalPreparation(), "this computer wrote the kit, so a missing file counts");
