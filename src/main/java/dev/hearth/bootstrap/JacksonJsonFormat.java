@@ -18,7 +18,8 @@ import java.util.List;
 
 /** Formats the output of {@code --json} with the storage adapter, which also writes the journal. */
 public final class JacksonJsonFormat implements JsonFormat {
-    private final Lazy<EventJson> events = new Lazy<>(EventJson::new);
+    // A constructor reference would load Jackson even for commands that print no JSON.
+    private final Lazy<EventJson> events = new Lazy<>(() -> new EventJson());
 
     @Override
     public String event(JournalEntry entry) {
