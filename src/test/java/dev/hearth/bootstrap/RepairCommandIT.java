@@ -39,7 +39,7 @@ class RepairCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.CHANGES, run("repair", plan, "--dry-run"), this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertTrue(
-                out.toString().contains("Repaired: node2/config (/etc/rancher/k3s/config.yaml differs: "),
+                out.toString().contains("Repaired: node2/config (/etc/rancher/k3s/config.yaml differs from the plan: "),
                 this::output);
         assertEquals(ExitCodes.OK, run("repair", plan), this::output);
         assertTrue(out.toString().contains("No configuration drift found."), this::output);
