@@ -6,10 +6,11 @@
   <name>Hearth</name>
   <summary>Turns a few Linux machines at home into a k3s cluster</summary>
   <description>
-    <p>Hearth is a wizard that plans the addresses of your homelab on a map of its subnet, checks your machines over SSH, shows every change before
-      it is made, and builds a highly available k3s cluster while you watch it on a dependency graph. It comes back to add a node, to repair what
-      drifted, and to take the cluster away again.</p>
-    <p>Practice builds the same cluster on a simulated homelab, without any machine.</p>
+    <p>Hearth plans IP addresses on a map of your subnet, checks your machines over
+      SSH, shows every change before it is made, and builds a highly available k3s
+      cluster. It can also add a node, repair configuration drift and uninstall the
+      cluster. Every operation is available on the command line.</p>
+    <p>Practice builds the same cluster on a simulated homelab, without any real machines.</p>
   </description>
   <launchable type="desktop-id">dev.hearth.Hearth.desktop</launchable>
   <developer_name>The Hearth authors</developer_name>

@@ -22,14 +22,14 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * Copies a folder's jars as the AOT cache takes them. A signature keeps a jar's classes out: its files and the digests
- * in the manifest go. So does an age of more than Java 6, before which classes had no stack maps (JVMS 4.10): such
- * classes are written anew with them.
+ * Copies the jars of a directory in a form that the AOT cache accepts. The cache skips signed jars, so signature files
+ * and manifest digests are removed. It also skips classes older than Java 6, which have no stack maps (JVMS 4.10), so
+ * those classes are rewritten with stack maps.
  */
-final class Cacheable {
+final class PrepareJarsForAot {
     private static final int FIRST_WITH_MAPS = ClassFile.JAVA_6_VERSION;
 
-    private Cacheable() {}
+    private PrepareJarsForAot() {}
 
     public static void main(String[] arguments) throws IOException {
         Path target = Path.of(arguments[1]);

@@ -13,11 +13,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Generates the man page and the Bash completion from the command definitions: {@code java -cp 'jars/*' Manual.java
- * FOLDER VERSION}.
+ * Generates the man page and the Bash completion from the command definitions: {@code java -cp 'jars/*'
+ * GenerateManPage.java FOLDER VERSION}.
  */
-final class Manual {
-    private Manual() {}
+final class GenerateManPage {
+    private GenerateManPage() {}
 
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[0]);

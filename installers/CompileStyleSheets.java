@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import javafx.css.Stylesheet;
 
-/** Turns all style sheets below a folder into the toolkit's binary form, in their place. */
-final class Binary {
-    private Binary() {}
+/** Converts all style sheets below a directory to JavaFX's binary format, in place. */
+final class CompileStyleSheets {
+    private CompileStyleSheets() {}
 
     public static void main(String[] arguments) throws IOException {
         List<Path> sheets;

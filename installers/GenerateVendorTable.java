@@ -15,20 +15,21 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Makes the list of who made which hardware addresses, once or twice a year, by hand:
+ * Generates the table that maps MAC address prefixes to vendors. Run it once or twice a year:
  *
  * <pre>
  * npm pack oui-data && tar xzf oui-data-*.tgz
- * java installers/Vendors.java package/index.json resources/dev/hearth/adapter/network/vendors.gz
+ * java installers/GenerateVendorTable.java package/index.json resources/dev/hearth/adapter/network/vendors.gz
  * </pre>
  *
  * The package oui-data (BSD-2-Clause) is the IEEE's public listing of MA-L, MA-M and MA-S as JSON; the IEEE asserts no
- * copyright in it. A line a vendor: its name without legal forms, a tab, its prefixes of 6, 7 or 9 hex digits.
+ * copyright in it. Each output line has a vendor's name without its legal form, a tab, and its prefixes of 6, 7 or 9
+ * hex digits.
  */
-final class Vendors {
+final class GenerateVendorTable {
     private static final Pattern ENTRY = Pattern.compile("\"([0-9A-F]{6,9})\": *\"((?:[^\"\\\\]|\\\\.)*)\"");
     private static final Pattern CODE = Pattern.compile("\\\\u([0-9a-fA-F]{4})");
-    /** What says nothing of who made it. */
+    /** Words that do not identify a vendor, such as legal forms. */
     private static final String FORMS =
             "(?:co|corp|corporation|corporate|company|inc|incorporated|ltd|limited|co\\.? ?,?ltd|llc|l\\.l\\.c|gmbh|ag|kg|s\\.?a|s\\.?a\\.?s"
                     + "|s\\.?r\\.?l|s\\.?p\\.?a|b\\.?v|n\\.?v|a/s|aps|ab|oy|oyj|plc|pty|pvt|private|pte|k\\.?k|sdn|bhd|kft|s\\.?r\\.?o|d\\.?o\\.?o|ltda"
@@ -36,18 +37,18 @@ final class Vendors {
 
     private static final Pattern FORM = Pattern.compile(
             "(?<! of| and| &)(?:[,\\s]+" + FORMS + "|\\s*\\(" + FORMS + "\\))$", Pattern.CASE_INSENSITIVE);
-    /** Where people know the brand alone. */
+    /** Vendors that are known by their brand name. */
     private static final Map<String, String> BRANDS = Map.of("AVM Audiovisuelles Marketing", "AVM");
-    /** Letters of a name; what is longer ends with a whole word. */
+    /** The maximum length of a name. Longer names are cut at a word boundary. */
     private static final int LONGEST = 28;
 
-    private static final Set<String> NOBODY = Set.of("IEEE Registration Authority", "Private");
+    private static final Set<String> ANONYMOUS_VENDORS = Set.of("IEEE Registration Authority", "Private");
 
     public static void main(String[] words) throws IOException {
         Map<String, List<String>> vendors = ENTRY.matcher(Files.readString(Path.of(words[0])))
                 .results()
                 .map(entry -> Map.entry(name(entry.group(2)), entry.group(1)))
-                .filter(entry -> !NOBODY.contains(entry.getKey()))
+                .filter(entry -> !ANONYMOUS_VENDORS.contains(entry.getKey()))
                 .collect(Collectors.groupingBy(
                         Map.Entry::getKey, TreeMap::new, Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
         String text = vendors.entrySet().stream()
@@ -64,7 +65,7 @@ final class Vendors {
         System.out.println(vendors.size() + " vendors, " + Files.size(Path.of(words[1])) + " bytes");
     }
 
-    /** The first line is the name; an address follows. */
+    /** Extracts the vendor name, which is the first line of an entry. The postal address follows it. */
     private static String name(String quoted) {
         String name = CODE.matcher(quoted.split("\\\\n", 2)[0])
                 .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))))
@@ -85,7 +86,7 @@ final class Vendors {
         }
     }
 
-    /** As people write it, when all of it is in capitals: short words are abbreviations. */
+    /** Converts an all-capitals name to title case. Short words stay in capitals because they are abbreviations. */
     private static String calm(String name) {
         return !name.equals(name.toUpperCase(Locale.ROOT))
                 ? name

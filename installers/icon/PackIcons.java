@@ -8,15 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Puts the PNG icons into one .ico (Windows, since Vista) and one .icns (macOS, since 10.7): both hold PNG files as
- * they are.
+ * Packs the PNG icons into one .ico file (Windows Vista and later) and one .icns file (macOS 10.7 and later). Both
+ * formats embed PNG files unchanged.
  */
-final class Containers {
+final class PackIcons {
     private static final int[] ICO = {16, 32, 48, 256};
-    /** Types of Apple's icns container with the pixels that each has. */
+    /** The entry types of Apple's icns format, with their sizes in pixels. */
     private static final Object[][] ICNS = {{"icp4", 16}, {"icp5", 32}, {"ic07", 128}, {"ic08", 256}, {"ic09", 512}};
 
-    private Containers() {}
+    private PackIcons() {}
 
     public static void main(String[] arguments) throws IOException {
         Files.write(Path.of("hearth.ico"), ico());
@@ -34,7 +34,7 @@ final class Containers {
         ByteArrayOutputStream pictures = new ByteArrayOutputStream();
         for (int size : ICO) {
             byte[] png = png(size);
-            // 0 stands for 256
+            // 0 means 256.
             head.put((byte) size)
                     .put((byte) size)
                     .put((byte) 0)
