@@ -141,7 +141,7 @@ class PracticeCommandIT {
         assertTrue(
                 out.toString()
                         .contains(
-                                "Let's Encrypt is not asked, the one that stands is kept (Certificate traefik/wildcard"),
+                                "No request to Let's Encrypt. The existing certificate is kept (Certificate traefik/wildcard"),
                 out::toString);
     }
 
