@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * for people and their wording may change: code that needs data reads a {@link StepFact} instead. A message never
  * contains secrets.
  */
+@SuppressWarnings("ClassInitializationDeadlock") // Verbatim is only ever instantiated from this interface
 public sealed interface Message {
     Message EMPTY = new Verbatim("");
 
