@@ -42,7 +42,7 @@ class HealthTextTest {
     void explainsImpactWhenApiAtServerIpIsUnreachable() {
         ClusterHealth health = new ClusterHealth(false, new Quorum(1), 0, Set.of(), true, Map.of());
         assertEquals(
-                "API server unreachable at 192.168.5.11, the IP of pi. Until it is back, kubectl cannot connect and no node can join.",
+                "API server unreachable at 192.168.5.11, the IP of pi. Until that node is back online, kubectl cannot connect and no node can join.",
                 HealthText.describe(health, singleServerSpec(), texts).getFirst());
     }
 }
