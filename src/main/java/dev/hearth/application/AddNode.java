@@ -24,7 +24,18 @@ public class AddNode {
     }
 
     /** Runs the preflight checks on the new machine and the join checks on the cluster. Read-only. */
-    public Preflight.Report inspect(ClusterSpec spec, NodeSpec node) throws InterruptedException {
+    public Preflight.Report inspect(ClusterSpec spec, NodeSpec node) throws ProblemException, InterruptedException {
+        Preflight.Report report = preflight.inspect(spec);
+        List<Preflight.Finding> findings = new ArrayList<>(report.findingsAbout(node.name()));
+        findings.addAll(checkJoin(spec, node));
+        return report.withFindings(findings);
+    }
+
+    /**
+     * Like {@link #inspect}, but reports join checks that cannot run as a blocking finding, so that the findings about
+     * the machine can still be shown.
+     */
+    public Preflight.Report inspectLeniently(ClusterSpec spec, NodeSpec node) throws InterruptedException {
         Preflight.Report report = preflight.inspect(spec);
         List<Preflight.Finding> findings = new ArrayList<>(report.findingsAbout(node.name()));
         try {

@@ -14,9 +14,11 @@ import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.execution.WriteLock;
 import dev.hearth.engine.state.JournalEntry;
+import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.RemoteHosts;
@@ -50,6 +52,9 @@ abstract class AbstractCommandTest {
     StartHook beforeRun = () -> {};
     /** The lock that a run acquires before its first change. */
     Optional<WriteLock> writeLock = Optional.empty();
+
+    /** If present, the problem with which access to the release files fails. */
+    Optional<Problem> artifactsProblem = Optional.empty();
 
     private final HearthCommand commands = createCommand();
 
@@ -174,6 +179,14 @@ abstract class AbstractCommandTest {
 
     private HearthCommand createCommand() {
         Adapters shared = new ForwardingAdapters(adapters) {
+            @Override
+            public ArtifactRepository artifacts(String cluster) throws ProblemException {
+                if (artifactsProblem.isPresent()) {
+                    throw artifactsProblem.get().asException();
+                }
+                return super.artifacts(cluster);
+            }
+
             @Override
             public NodeAccess nodeAccess() {
                 return new NodeAccess() {

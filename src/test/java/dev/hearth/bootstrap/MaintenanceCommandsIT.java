@@ -11,6 +11,8 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
@@ -19,6 +21,8 @@ import dev.hearth.simulator.fault.SimulatedFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -423,6 +427,28 @@ class MaintenanceCommandsIT extends AbstractCommandTest {
                 run("add-node", plan, "--name", "node4", "--host", "192.168.5.14", "--accept-new-host-keys"),
                 this::output);
         assertEquals(List.of("node1", "node2", "node3", "node4"), nodeNames());
+    }
+
+    /** Exit code 3 means that a check found a problem, not that a check could not run. */
+    @Test
+    void addNodeExitsAsFailedWhenJoinCheckCannotRun() throws Exception {
+        build(1, "control-plane");
+        artifactsProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full/cache")));
+        assertEquals(
+                ExitCodes.FAILED,
+                run(
+                        "add-node",
+                        plan,
+                        "--name",
+                        "node4",
+                        "--host",
+                        "192.168.5.14",
+                        "--role",
+                        "agent",
+                        "--accept-new-host-keys"),
+                this::output);
+        assertTrue(err.toString().contains("/full/cache"), this::output);
+        assertEquals(1, adapters.planFiles().read(Path.of(plan)).draft().nodes().size());
     }
 
     @Test

@@ -104,7 +104,7 @@ public final class AddNodeViewModel implements DryRunTask.Listener {
 
         this.nodes = new NodesViewModel(
                 context.withDraft(draft),
-                spec -> addNode.inspect(spec, spec.nodes().getLast()),
+                spec -> addNode.inspectLeniently(spec, spec.nodes().getLast()),
                 clusterNodes.ports());
         this.dryRunTask = new DryRunTask(runPlan, context.background(), context.ui());
         this.kitPassphrase = new RecoveryPassphrasePrompt(
