@@ -9,17 +9,17 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
-import dev.hearth.port.KubernetesApi;
-import dev.hearth.port.KubernetesApiFactory;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.ClusterHealthCheck;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import dev.hearth.simulator.fixture.ForwardingLocalNetwork;
+import dev.hearth.simulator.fixture.RecordingApis;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,26 +84,21 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
                         adapters.planFiles().read(Path.of(plan)).draft())
                 .spec());
         remainingApiFailures = times;
-        LocalNetwork network = intercept(
-                LocalNetwork.class,
-                adapters.network(),
-                (method, firstArgument) -> method.equals("pingApi")
-                                && spec.addresses().vip().equals(firstArgument)
-                                && remainingPingFailures-- > 0
-                        ? Optional.of(Optional.empty())
-                        : Optional.empty());
-        KubernetesApiFactory apis =
-                intercept(KubernetesApiFactory.class, adapters.homelab().apis(), (method, firstArgument) -> {
-                    if (!method.equals("open")) {
-                        return Optional.empty();
-                    }
-                    return Optional.of(intercept(KubernetesApi.class, api(), (apiMethod, any) -> {
-                        if (apiMethod.equals("nodes") && remainingApiFailures-- > 0) {
-                            throw new ProblemException(Problem.blocking(problem, Map.of("host", "192.168.5.200")));
-                        }
-                        return Optional.empty();
-                    }));
-                });
+        LocalNetwork network = new ForwardingLocalNetwork(adapters.network()) {
+            @Override
+            public Optional<ApiPingResult> pingApi(Ipv4 address, Duration timeout)
+                    throws ProblemException, InterruptedException {
+                return address.equals(spec.addresses().vip()) && remainingPingFailures-- > 0
+                        ? Optional.empty()
+                        : super.pingApi(address, timeout);
+            }
+        };
+        RecordingApis apis = new RecordingApis(adapters.apis());
+        apis.interceptNodeList(() -> {
+            if (remainingApiFailures-- > 0) {
+                throw Problem.blocking(problem, Map.of("host", "192.168.5.200")).asException();
+            }
+        });
         return ClusterHealthCheck.checkLeniently(
                 spec,
                 new StepPorts(
@@ -114,23 +109,5 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
                         adapters.kubeconfigs(),
                         adapters.kubeconfig("practice")),
                 adapters.clock().instant());
-    }
-
-    private interface Interceptor {
-        /** Returns the result to substitute, or empty to call the real method. */
-        Optional<Object> resultFor(String method, Object firstArgument) throws Exception;
-    }
-
-    private static <T> T intercept(Class<T> port, T real, Interceptor interceptor) {
-        return port.cast(Proxy.newProxyInstance(
-                port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> {
-                    Optional<Object> replacement =
-                            interceptor.resultFor(method.getName(), arguments == null ? "" : arguments[0]);
-                    try {
-                        return replacement.isPresent() ? replacement.get() : method.invoke(real, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
     }
 }

@@ -15,8 +15,10 @@ import dev.hearth.engine.state.RunEvent;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
-import dev.hearth.port.RemoteHosts;
-import java.lang.reflect.Proxy;
+import dev.hearth.port.TransferListener;
+import dev.hearth.simulator.fixture.ForwardingRemoteHosts;
+import dev.hearth.ui.testing.IdleHomelab;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,24 +37,35 @@ class CachingRemoteHostsTest {
     private final List<RemoteCommand> executed = new ArrayList<>();
     private boolean disconnected;
     private int maxBatchResults = Integer.MAX_VALUE;
-    private final CachingRemoteHosts hosts = new CachingRemoteHosts(fake(RemoteHosts.class, NODE));
+    private final CachingRemoteHosts hosts =
+            new CachingRemoteHosts(new ForwardingRemoteHosts(IdleHomelab.ADAPTERS.hosts()) {
+                @Override
+                public RemoteHost connect(SshAccess access) {
+                    return new NumberingHost();
+                }
+            });
 
-    /** Creates a fake that records commands and responds with their sequence number. */
-    private <T> T fake(Class<T> port, SshAccess access) {
-        return port.cast(Proxy.newProxyInstance(
-                port.getClassLoader(), new Class<?>[] {port}, (proxy, method, arguments) -> switch (method.getName()) {
-                    case "connect" -> fake(RemoteHost.class, access);
-                    case "access" -> access;
-                    case "run" -> {
-                        executed.add((RemoteCommand) arguments[0]);
-                        if (disconnected) {
-                            throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", access.host()))
-                                    .asException();
-                        }
-                        yield resultFor((RemoteCommand) arguments[0]);
-                    }
-                    default -> throw new UnsupportedOperationException(method.getName());
-                }));
+    /** Records commands and responds with their sequence number, which shows whether a result came from the cache. */
+    private final class NumberingHost implements RemoteHost {
+        @Override
+        public SshAccess access() {
+            return NODE;
+        }
+
+        @Override
+        public CommandResult run(RemoteCommand command) throws ProblemException {
+            executed.add(command);
+            if (disconnected) {
+                throw Problem.blocking(ProblemCode.SSH_CONNECTION_LOST, Map.of("host", NODE.host()))
+                        .asException();
+            }
+            return resultFor(command);
+        }
+
+        @Override
+        public void upload(Path source, String target, String mode, String sha256, TransferListener listener) {
+            throw new AssertionError("unexpected upload to " + target);
+        }
     }
 
     /**
