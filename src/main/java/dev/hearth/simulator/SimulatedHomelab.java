@@ -91,7 +91,7 @@ public final class SimulatedHomelab {
         kubeconfigs = new SimulatedKubeconfigs(HOME);
         recoveryKits = new SimulatedRecoveryKits(world);
         keychain = new SimulatedKeychain(world);
-        clusters = new SimulatedClusterStore(folder.resolve("clusters"), world);
+        clusters = new SimulatedClusterStore(folder.resolve("clusters"), () -> world.withLock(now -> now));
     }
 
     /** Returns a complete plan for the first three nodes. */

@@ -13,7 +13,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.port.Keychain;
 import dev.hearth.port.SecretStore;
-import dev.hearth.ui.testing.FakeKeychain;
+import dev.hearth.ui.testing.RecordingKeychain;
 import dev.hearth.ui.testing.UiSamples;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class CliSecretsTest {
-    private final Keychain keychain = new FakeKeychain();
+    private final Keychain keychain = new RecordingKeychain();
     private final SecretStore store = new InMemorySecretStore();
     private final CliSecrets secrets =
             new CliSecrets(store, SecretsFile::read, keychain, Terminal.forCurrentProcess(new JacksonJsonFormat()));

@@ -19,7 +19,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
 import dev.hearth.i18n.Texts;
-import dev.hearth.ui.testing.FakeRemoteHosts;
+import dev.hearth.ui.testing.OnDemandHosts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class SecretPrompterTest {
     private final InMemorySecretStore store = new InMemorySecretStore();
-    private final FakeRemoteHosts hosts = new FakeRemoteHosts();
+    private final OnDemandHosts hosts = new OnDemandHosts();
     private final List<String> prompts = new ArrayList<>();
     /** The input for each prompt. Any other prompt gets an empty line. */
     private Map<String, String> inputs = Map.of();

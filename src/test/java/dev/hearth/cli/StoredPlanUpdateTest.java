@@ -9,7 +9,7 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
-import dev.hearth.ui.testing.FakeAdapters;
+import dev.hearth.ui.testing.RecordingClusterStore;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ class StoredPlanUpdateTest {
     })
     void restoresPreviousPlanWhenUnsuccessfulRunChangedNoNode(String target, RunEvent.Outcome outcome, String expected)
             throws Exception {
-        FakeAdapters store = new FakeAdapters();
+        RecordingClusterStore store = new RecordingClusterStore();
         ClusterDraft before = UiSamples.draft();
         ClusterDraft changed = before.withNodes(before.nodes().subList(0, 1));
         store.save(before);

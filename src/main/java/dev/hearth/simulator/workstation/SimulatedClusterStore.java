@@ -8,13 +8,13 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
 import dev.hearth.simulator.data.Sha256Digests;
-import dev.hearth.simulator.model.SimulatedWorld;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,16 +24,16 @@ import java.util.Optional;
 /** Keeps drafts in memory. Each cluster's folder is inside the simulator's own folder. */
 public final class SimulatedClusterStore implements ClusterStore {
     private final Path root;
-    private final SimulatedWorld world;
+    private final InstantSource clock;
     private final Map<String, StoredDraft> drafts = new LinkedHashMap<>();
     private final Map<String, Instant> built = new LinkedHashMap<>();
     private final Map<String, LastHealthCheck> healthChecks = new LinkedHashMap<>();
 
     private record StoredDraft(ClusterDraft draft, Instant savedAt) {}
 
-    public SimulatedClusterStore(Path root, SimulatedWorld world) {
+    public SimulatedClusterStore(Path root, InstantSource clock) {
         this.root = root;
-        this.world = world;
+        this.clock = clock;
     }
 
     @Override
@@ -70,7 +70,7 @@ public final class SimulatedClusterStore implements ClusterStore {
 
     @Override
     public synchronized void save(ClusterDraft draft) {
-        drafts.put(draft.name().strip(), new StoredDraft(draft, world.withLock(now -> now)));
+        drafts.put(draft.name().strip(), new StoredDraft(draft, clock.instant()));
     }
 
     @Override

@@ -30,7 +30,7 @@ class AutosaveTest {
     private final DraftModel model = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final List<Optional<Problem>> saveResults = new ArrayList<>();
     private final Autosave autosave =
-            new Autosave(adapters, model, Runnable::run, (delay, task) -> () -> {}, saveResults::add);
+            new Autosave(adapters.store, model, Runnable::run, (delay, task) -> () -> {}, saveResults::add);
     private final FieldModel name = FieldModel.at(model, "name", ClusterDraft::name, ClusterDraft::withName);
 
     @Test
@@ -44,8 +44,8 @@ class AutosaveTest {
     }
 
     @Test
-    void reportsTakenNameAtFieldWithoutOverwriting() {
-        adapters.saved.add(UiSamples.draft().withName("attic"));
+    void reportsTakenNameAtFieldWithoutOverwriting() throws Exception {
+        adapters.store.add(UiSamples.draft().withName("attic"));
         autosave.open(UiSamples.draft(), Optional.empty());
         autosave.flush();
 
@@ -56,12 +56,12 @@ class AutosaveTest {
                 name.problemProperty().get().orElseThrow().code());
         assertEquals("home", name.problemProperty().get().orElseThrow().args().get("kept"));
         assertTrue(model.spec().isEmpty());
-        assertEquals(List.of("attic", "home"), names().stream().distinct().toList());
+        assertEquals(List.of("attic", "home"), names());
         model.edit(draft -> draft.withSsh(new ClusterDraft.Ssh("pi", "", "", "", "", "")));
         autosave.flush();
-        assertEquals("pi", adapters.saved.getLast().ssh().user());
-        assertEquals("home", adapters.saved.getLast().name());
-        assertEquals("admin", adapters.saved.getFirst().ssh().user());
+        assertEquals("pi", adapters.store.saved.getLast().ssh().user());
+        assertEquals("home", adapters.store.saved.getLast().name());
+        assertEquals("admin", adapters.store.load("attic").ssh().user());
 
         type("shed");
         assertEquals(Optional.empty(), name.problemProperty().get());
@@ -70,21 +70,21 @@ class AutosaveTest {
     }
 
     @Test
-    void storesPlanFileUnderFreeNameWhenNameIsTaken() {
-        adapters.saved.add(UiSamples.draft().withName("home"));
-        adapters.saved.add(UiSamples.draft().withName("home-2"));
+    void storesPlanFileUnderFreeNameWhenNameIsTaken() throws Exception {
+        adapters.store.add(UiSamples.draft().withName("home"));
+        adapters.store.add(UiSamples.draft().withName("home-2"));
         autosave.open(UiSamples.draft().withSsh(new ClusterDraft.Ssh("pi", "", "", "", "", "")), Optional.empty());
         autosave.flush();
         assertEquals(List.of("home", "home-2", "home-3"), names());
         name.markTouched();
         assertEquals("home-3", name.problemProperty().get().orElseThrow().args().get("kept"));
         assertEquals("home", model.get().name());
-        assertEquals("admin", adapters.saved.getFirst().ssh().user());
+        assertEquals("admin", adapters.store.load("home").ssh().user());
     }
 
     @Test
     void rejectsRenamingBuiltCluster() {
-        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        adapters.store.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         type("other");
         assertEquals(
@@ -98,9 +98,9 @@ class AutosaveTest {
 
     @Test
     void doesNotSaveOpenedDraftUntilItChanges() {
-        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        openStored();
         autosave.flush();
-        assertEquals(List.of(), adapters.saved);
+        assertEquals(List.of(), adapters.store.saved);
         model.edit(draft -> draft.withAccepted(Set.of("node1/res.mem")));
         autosave.flush();
         assertEquals(List.of("home"), names());
@@ -108,17 +108,17 @@ class AutosaveTest {
 
     @Test
     void savesCurrentDraftBeforeOpeningAnother() {
-        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        openStored();
         model.edit(draft -> draft.withName("moved"));
         autosave.open(ClusterDraft.empty(), Optional.empty());
         autosave.flush();
-        assertEquals(List.of("moved", ""), names());
+        assertEquals(List.of("", "moved"), names());
     }
 
     @Test
     void reportsFullDiskAndRetries() {
         autosave.open(UiSamples.draft(), Optional.empty());
-        adapters.storeProblem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
+        adapters.store.problem = Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
         autosave.flush();
         assertEquals(
                 ProblemCode.STORE_UNWRITABLE,
@@ -127,7 +127,7 @@ class AutosaveTest {
                 "draft",
                 saveResults.getLast().orElseThrow().args().get("code"),
                 "nobody is told to try what Hearth tries");
-        adapters.storeProblem = Optional.empty();
+        adapters.store.problem = Optional.empty();
         autosave.flush();
         assertEquals(Optional.empty(), saveResults.getLast());
         assertEquals(List.of("home"), names());
@@ -149,30 +149,30 @@ class AutosaveTest {
         model.edit(draft ->
                 draft.withPlatform(draft.platform().withGit(new ClusterDraft.Git("https", typed, "", "", ""))));
         autosave.flush();
-        assertEquals(saved, adapters.saved.getLast().platform().git().location());
+        assertEquals(saved, adapters.store.saved.getLast().platform().git().location());
         assertEquals(typed, model.get().platform().git().location());
         assertEquals(Optional.empty(), autosave.flush());
-        assertEquals(1, adapters.saved.size());
+        assertEquals(1, adapters.store.saved.size());
     }
 
     @Test
     void reloadsExternallyChangedDraftInsteadOfOverwritingIt() throws Exception {
-        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        openStored();
         assertFalse(model.syncWithStore());
         ClusterDraft external = UiSamples.draft().withoutNode("node3");
-        adapters.save(external);
+        adapters.store.save(external);
         assertTrue(model.syncWithStore());
         assertEquals(external, model.get());
         assertFalse(model.syncWithStore());
         autosave.flush();
-        assertEquals(List.of(external), adapters.saved);
+        assertEquals(List.of(external), adapters.store.saved);
     }
 
     @Test
     void reportsConflictUntilClusterIsReopened() throws Exception {
-        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        openStored();
         ClusterDraft external = UiSamples.draft().withoutNode("node3");
-        adapters.save(external);
+        adapters.store.save(external);
         model.edit(draft -> draft.withAccepted(Set.of("node1/res.mem")));
         ClusterDraft local = model.get();
         assertEquals(ProblemCode.STORE_CHANGED, autosave.flush().orElseThrow().code());
@@ -186,16 +186,16 @@ class AutosaveTest {
         assertEquals(local, model.get());
         autosave.open(external, Optional.of(external));
         assertEquals(Optional.empty(), autosave.flush());
-        assertEquals(List.of(external), adapters.saved);
+        assertEquals(List.of(external), adapters.store.saved);
     }
 
     @Test
     void rejectsStalePlanAfterStoredDraftChanges() throws Exception {
-        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
+        openStored();
         PreparedPlan old = adapters.useCases().buildCluster().plan(model.spec().orElseThrow());
         model.preparedProperty().set(Optional.of(old));
         model.requireCurrent(old);
-        adapters.save(UiSamples.draft().withoutNode("node3"));
+        adapters.store.save(UiSamples.draft().withoutNode("node3"));
         for (int retry = 0; retry < 2; retry++) {
             assertEquals(
                     ProblemCode.STORE_CHANGED,
@@ -209,14 +209,20 @@ class AutosaveTest {
     @Test
     void storesOpenedPlanFileWhenItIsRun() throws Exception {
         ClusterDraft file = UiSamples.draft().withAccepted(Set.of("node1/res.mem"));
+        adapters.store.add(UiSamples.draft());
         autosave.open(file, Optional.of(UiSamples.draft()));
         autosave.flush();
         assertFalse(model.syncWithStore());
-        assertEquals(List.of(), adapters.saved);
+        assertEquals(List.of(), adapters.store.saved);
         PreparedPlan plan = adapters.useCases().buildCluster().plan(model.spec().orElseThrow());
         model.preparedProperty().set(Optional.of(plan));
         model.requireCurrent(plan);
-        assertEquals(List.of(file), adapters.saved);
+        assertEquals(List.of(file), adapters.store.saved);
+    }
+
+    private void openStored() {
+        adapters.store.add(UiSamples.draft());
+        autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
     }
 
     private void type(String text) {
@@ -226,6 +232,6 @@ class AutosaveTest {
     }
 
     private List<String> names() {
-        return adapters.saved.stream().map(ClusterDraft::name).toList();
+        return adapters.store.names();
     }
 }

@@ -18,7 +18,7 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.RunState;
 import dev.hearth.ui.testing.FakeAdapters;
-import dev.hearth.ui.testing.FakeKeychain;
+import dev.hearth.ui.testing.RecordingKeychain;
 import dev.hearth.ui.testing.UiSamples;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,15 +32,16 @@ import org.junit.jupiter.api.Test;
 
 class KeychainSyncTest {
     private static final SecretRef SUDO = new SecretRef("sudo-password");
-    private static final Problem LOCKED = Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of());
+    private static final Problem LOCKED =
+            Problem.warning(ProblemCode.KEYCHAIN_SILENT, Map.of()).withDetail("locked");
     private Consumer<Runnable> background = Runnable::run;
     private final FakeAdapters adapters = new FakeAdapters();
-    private final FakeKeychain keychain = new FakeKeychain();
+    private final RecordingKeychain keychain = adapters.keychain;
     private final DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
     private final Autosave autosave =
-            new Autosave(adapters, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
-    private final KeychainSync sync =
-            new KeychainSync(keychain, adapters, draft, autosave, Runnable::run, task -> background.accept(task));
+            new Autosave(adapters.store, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
+    private final KeychainSync sync = new KeychainSync(
+            keychain, adapters.secrets, draft, autosave, Runnable::run, task -> background.accept(task));
 
     @BeforeEach
     void open() {
@@ -48,6 +49,7 @@ class KeychainSyncTest {
     }
 
     private void open(ClusterDraft clusterDraft) {
+        adapters.store.add(clusterDraft);
         autosave.open(clusterDraft, Optional.of(clusterDraft));
         sync.onClusterOpened(false);
     }
@@ -62,7 +64,9 @@ class KeychainSyncTest {
     }
 
     private void enterSudoPasswordForAllNodes(String password) {
-        draft.get().nodes().forEach(node -> adapters.put(SecretRef.sudoPassword(node.name()), Secret.of(password)));
+        draft.get()
+                .nodes()
+                .forEach(node -> adapters.secrets.put(SecretRef.sudoPassword(node.name()), Secret.of(password)));
     }
 
     @Test
@@ -76,9 +80,9 @@ class KeychainSyncTest {
     @Test
     void storesSecretsWhileEnabledAndRemovesThemWhenDisabled() {
         enterSudoPasswordForAllNodes("one");
-        adapters.put(SecretRef.dnsCredential(), Secret.of("key"));
-        adapters.put(SecretRef.restorePassphrase(), Secret.of("once"));
-        adapters.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
+        adapters.secrets.put(SecretRef.dnsCredential(), Secret.of("key"));
+        adapters.secrets.put(SecretRef.restorePassphrase(), Secret.of("once"));
+        adapters.secrets.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
         setEnabled(true);
         String name = draft.get().name();
         assertEquals(
@@ -87,19 +91,19 @@ class KeychainSyncTest {
                         entry(
                                 draft.get(),
                                 Map.of(SUDO, Secret.of("one"), SecretRef.dnsCredential(), Secret.of("key")))),
-                keychain.entries,
+                keychain.entries(),
                 "the nodes' once, for all");
         int callsBefore = keychain.accessCount;
         sync.saveSecrets();
         assertEquals(callsBefore, keychain.accessCount, "nothing new");
         enterSudoPasswordForAllNodes("two");
         sync.saveSecrets();
-        assertEquals(Secret.of("two"), keychain.entries.get(name).get(SUDO));
+        assertEquals(Secret.of("two"), keychain.entries().get(name).get(SUDO));
         setEnabled(false);
-        assertEquals(Map.of(), keychain.entries);
+        assertEquals(Map.of(), keychain.entries());
         assertEquals(
                 Secret.of("key"),
-                adapters.find(SecretRef.dnsCredential()).orElseThrow(),
+                adapters.secrets.find(SecretRef.dnsCredential()).orElseThrow(),
                 "Hearth still has it until it is closed");
     }
 
@@ -113,30 +117,32 @@ class KeychainSyncTest {
     @Test
     void loadsPasswordsOnlyForOpenedCluster() {
         String name = UiSamples.draft().name();
-        keychain.entries.put(
+        keychain.add(
                 name,
                 entry(UiSamples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("old"))));
-        adapters.put(SecretRef.gitToken(), Secret.of("typed"));
+        adapters.secrets.put(SecretRef.gitToken(), Secret.of("typed"));
         open(UiSamples.draft());
         assertTrue(draft.keychainStateProperty().get().enabled());
         assertEquals(1, draft.keychainStateProperty().get().loadCount(), "pages judge anew");
-        assertEquals(Optional.of(Secret.of("kept")), adapters.find(SUDO));
+        assertEquals(Optional.of(Secret.of("kept")), adapters.secrets.find(SUDO));
         assertEquals(
-                Optional.of(Secret.of("typed")), adapters.find(SecretRef.gitToken()), "what was typed counts more");
+                Optional.of(Secret.of("typed")),
+                adapters.secrets.find(SecretRef.gitToken()),
+                "what was typed counts more");
         sync.saveSecrets();
         assertEquals(
                 entry(UiSamples.draft(), Map.of(SUDO, Secret.of("kept"), SecretRef.gitToken(), Secret.of("typed"))),
-                keychain.entries.get(name));
+                keychain.entries().get(name));
         open(UiSamples.draft().withName("cabin"));
         assertFalse(draft.keychainStateProperty().get().enabled());
-        assertEquals(Optional.empty(), adapters.find(SUDO));
-        assertEquals(1, keychain.entries.size(), "opening another one removes nothing");
+        assertEquals(Optional.empty(), adapters.secrets.find(SUDO));
+        assertEquals(1, keychain.entries().size(), "opening another one removes nothing");
     }
 
     @Test
     void withholdsSecretsFromHostsChangedInPlanFile() {
         ClusterDraft stored = UiSamples.draft();
-        keychain.entries.put(
+        keychain.add(
                 stored.name(),
                 entry(
                         stored,
@@ -151,9 +157,9 @@ class KeychainSyncTest {
                 .withGit(new ClusterDraft.Git("https", "https://git.elsewhere.example/home.git", "", "", "")));
         autosave.open(edited, Optional.of(stored));
         sync.onClusterOpened(false);
-        assertEquals(Optional.of(Secret.of("kept")), adapters.find(SUDO));
-        assertEquals(Optional.of(Secret.of("kept")), adapters.find(SecretRef.dnsCredential()));
-        assertEquals(Optional.empty(), adapters.find(SecretRef.gitToken()));
+        assertEquals(Optional.of(Secret.of("kept")), adapters.secrets.find(SUDO));
+        assertEquals(Optional.of(Secret.of("kept")), adapters.secrets.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), adapters.secrets.find(SecretRef.gitToken()));
     }
 
     /**
@@ -165,20 +171,21 @@ class KeychainSyncTest {
         SecretRef credential = SecretRef.dnsCredential();
         InMemorySecretStore secrets = new InMemorySecretStore();
         DraftModel draft = new DraftModel(ClusterDraftValidator::validate, ClusterDraft.empty());
-        Autosave autosave = new Autosave(adapters, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
+        Autosave autosave =
+                new Autosave(adapters.store, draft, Runnable::run, (delay, task) -> () -> {}, problem -> {});
         KeychainSync sync = new KeychainSync(keychain, secrets, draft, autosave, Runnable::run, Runnable::run);
         autosave.open(UiSamples.draft(), Optional.of(UiSamples.draft()));
         String name = draft.get().name();
-        keychain.entries.put(name, entry(draft.get(), Map.of(credential, Secret.of("old"))));
+        keychain.add(name, entry(draft.get(), Map.of(credential, Secret.of("old"))));
         sync.onClusterOpened(true);
         sync.saveSecrets();
-        assertEquals(Secret.of("old"), keychain.entries.get(name).get(credential));
+        assertEquals(Secret.of("old"), keychain.entries().get(name).get(credential));
         secrets.put(credential, Secret.of("new"));
         secrets.put(SecretRef.gitToken(), Secret.of("token"));
         sync.saveSecrets();
         assertEquals(
                 entry(draft.get(), Map.of(SecretRef.gitToken(), Secret.of("token"))),
-                keychain.entries.get(name),
+                keychain.entries().get(name),
                 "it is asked for again");
         for (RunEvent.Outcome outcome : List.of(RunEvent.Outcome.FAILED, RunEvent.Outcome.READY)) {
             assertEquals(Optional.of(Secret.of("new")), secrets.findEntered(credential));
@@ -186,7 +193,7 @@ class KeychainSyncTest {
                     .set(Optional.of(RunState.of(Plan.of(List.of(), true))
                             .apply(new JournalEntry(1, UiSamples.NOW, new RunEvent.RunEnded(outcome, Duration.ZERO)))));
         }
-        assertEquals(Secret.of("new"), keychain.entries.get(name).get(credential));
+        assertEquals(Secret.of("new"), keychain.entries().get(name).get(credential));
         assertEquals(Optional.empty(), secrets.findEntered(credential), "the cluster may get another one from now on");
     }
 
@@ -195,23 +202,23 @@ class KeychainSyncTest {
         List<Runnable> queuedTasks = new ArrayList<>();
         background = queuedTasks::add;
         Map<SecretRef, Secret> cabin = entry(UiSamples.draft(), Map.of(SUDO, Secret.of("cabin's")));
-        keychain.entries.put("cabin", cabin);
+        keychain.add("cabin", cabin);
         setEnabled(true);
-        adapters.put(SUDO, Secret.of("home's"));
+        adapters.secrets.put(SUDO, Secret.of("home's"));
         sync.saveSecrets();
         draft.edit(clusterDraft -> clusterDraft.withName("house"));
-        adapters.remove(SUDO);
+        adapters.secrets.remove(SUDO);
         open(UiSamples.draft().withName("cabin"));
         runAll(queuedTasks);
         assertEquals(
                 Map.of("house", entry(UiSamples.draft(), Map.of(SUDO, Secret.of("home's"))), "cabin", cabin),
-                keychain.entries);
-        assertEquals(Optional.of(Secret.of("cabin's")), adapters.find(SUDO));
+                keychain.entries());
+        assertEquals(Optional.of(Secret.of("cabin's")), adapters.secrets.find(SUDO));
 
         setEnabled(false);
         open(UiSamples.draft().withName("house"));
         runAll(queuedTasks);
-        assertEquals(Set.of("house"), keychain.entries.keySet());
+        assertEquals(Set.of("house"), keychain.entries().keySet());
     }
 
     private static void runAll(List<Runnable> tasks) {
@@ -224,16 +231,16 @@ class KeychainSyncTest {
     void reportsLockedKeychainOnceAndKeepsItsEntries() {
         String name = UiSamples.draft().name();
         Map<SecretRef, Secret> stored = Map.of(SUDO, Secret.of("kept"));
-        keychain.entries.put(name, stored);
-        keychain.locked = Optional.of(LOCKED);
+        keychain.add(name, stored);
+        keychain.setLocked(true);
         open(UiSamples.draft());
         assertEquals(Optional.of(LOCKED), draft.keychainStateProperty().get().problem());
         assertTrue(draft.keychainStateProperty().get().enabled());
         int callsBefore = keychain.accessCount;
-        keychain.locked = Optional.empty();
-        adapters.put(SecretRef.dnsCredential(), Secret.of("key"));
+        keychain.setLocked(false);
+        adapters.secrets.put(SecretRef.dnsCredential(), Secret.of("key"));
         sync.saveSecrets();
         assertEquals(callsBefore, keychain.accessCount, "nobody is asked to unlock it at every page");
-        assertEquals(stored, keychain.entries.get(name), "nothing is written over what was not read");
+        assertEquals(stored, keychain.entries().get(name), "nothing is written over what was not read");
     }
 }

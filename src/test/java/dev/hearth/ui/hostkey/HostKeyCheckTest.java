@@ -4,7 +4,7 @@ package dev.hearth.ui.hostkey;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearth.domain.cluster.SshAccess;
-import dev.hearth.ui.testing.FakeRemoteHosts;
+import dev.hearth.ui.testing.OnDemandHosts;
 import dev.hearth.ui.wizard.BackgroundTask;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HostKeyCheckTest {
-    private final FakeRemoteHosts hosts = new FakeRemoteHosts();
+    private final OnDemandHosts hosts = new OnDemandHosts();
     private final HostKeyCheck check = new HostKeyCheck(hosts, "host-key");
     private final List<String> results = new ArrayList<>();
 
@@ -65,7 +65,7 @@ class HostKeyCheckTest {
 
     @Test
     void promptsSeparatelyForEachChangedKey() {
-        hosts.changed.addAll(List.of("192.168.1.11", "192.168.1.13"));
+        hosts.changeKey("192.168.1.11", "192.168.1.13");
         Map<SshAccess, String> targets = new LinkedHashMap<>();
         for (int i = 1; i <= 4; i++) {
             targets.put(access("192.168.1.1" + i), "node" + i);
@@ -80,7 +80,7 @@ class HostKeyCheckTest {
         answer(false);
         assertEquals(Optional.empty(), promptedHost());
         assertEquals(List.of("all false"), results);
-        assertEquals(Set.of("192.168.1.13"), hosts.changed, "a key that was refused is not pinned");
+        assertEquals(Set.of("192.168.1.13"), hosts.changed(), "a key that was refused is not pinned");
     }
 
     private List<String> promptedNodes() {

@@ -12,10 +12,10 @@ import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.AppFixture;
 import dev.hearth.ui.testing.ClippingCheck;
-import dev.hearth.ui.testing.FakeRemoteHosts;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
+import dev.hearth.ui.testing.OnDemandHosts;
 import dev.hearth.ui.testing.Screenshots;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,7 +46,7 @@ class HostKeyDialogIT {
                 .mapToObj(i -> {
                     SshAccess access =
                             new SshAccess("192.168.5." + i, 22, "admin", new SshAccess.Login.Agent(), null, null);
-                    return new UnconfirmedHostKey("node" + i, access, new FakeRemoteHosts().fetchHostKey(access));
+                    return new UnconfirmedHostKey("node" + i, access, new OnDemandHosts().keyOf(access.host()));
                 })
                 .toList();
         ObjectProperty<Optional<HostKeyPrompt>> prompt = new SimpleObjectProperty<>(Optional.empty());
@@ -116,8 +116,8 @@ class HostKeyDialogIT {
     private static Stage showChangedKeyDialog(
             Theme theme, Locale language, int width, int height, List<Boolean> answers) {
         SshAccess access = new SshAccess("192.168.5.12", 22, "admin", new SshAccess.Login.Agent(), null, null);
-        FakeRemoteHosts hosts = new FakeRemoteHosts();
-        hosts.changed.add("192.168.5.12");
+        OnDemandHosts hosts = new OnDemandHosts();
+        hosts.changeKey("192.168.5.12");
         ObjectProperty<Optional<HostKeyPrompt>> prompt = new SimpleObjectProperty<>(Optional.empty());
         return Fx.get(() -> {
             DialogOverlay page = new DialogOverlay(new Pane());
@@ -126,7 +126,7 @@ class HostKeyDialogIT {
             HostKeyDialog.install(page, prompt, Texts.forLocale(language));
             prompt.set(Optional.of(new HostKeyPrompt(
                     "host-key",
-                    List.of(new UnconfirmedHostKey("node2", access, hosts.fetchHostKey(access))),
+                    List.of(new UnconfirmedHostKey("node2", access, hosts.keyOf(access.host()))),
                     answers::add)));
             return stage;
         });

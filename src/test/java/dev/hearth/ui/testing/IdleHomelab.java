@@ -2,6 +2,12 @@
 package dev.hearth.ui.testing;
 
 import dev.hearth.bootstrap.PracticeAdapters;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.simulator.SimulatedHomelab;
+import dev.hearth.simulator.SimulatorFixtures;
+import dev.hearth.simulator.fixture.ManualClock;
+import java.nio.file.Path;
+import java.util.UUID;
 
 /** A simulated homelab on which nothing is ever built. It supplies the ports that a scripted test does not use. */
 public final class IdleHomelab {
@@ -12,4 +18,18 @@ public final class IdleHomelab {
     }
 
     private IdleHomelab() {}
+
+    /** Creates a separate homelab for one test. Its clock stands still, so simulated latency takes no time. */
+    static SimulatedHomelab create(int nodeCount) {
+        return new SimulatedHomelab(new ManualClock(), newFolder(), SimulatorFixtures.RELEASES, nodeCount);
+    }
+
+    /** Returns a unique path that is created only when it is used, and removed when the JVM exits. */
+    static Path newFolder() {
+        try {
+            return ADAPTERS.clusters().folder("tests").resolve(UUID.randomUUID().toString());
+        } catch (ProblemException e) {
+            throw new AssertionError(e);
+        }
+    }
 }

@@ -42,7 +42,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** Use cases that answer immediately from the fields of {@link FakeAdapters}, for tests that run on one thread. */
+/**
+ * Use cases that answer immediately from the fields of {@link FakeAdapters}. They are scripted instead of simulated
+ * because a view-model test runs on one thread and needs an exact result or order of events.
+ */
 final class ScriptedUseCases extends UseCases {
     private static final String SCRIPT = """
             #!/usr/bin/env bash

@@ -9,12 +9,10 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.SecretRetentionPolicy;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.domain.secret.SecretRef;
-import dev.hearth.port.PlanFileStore;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.ClippingCheck;
 import dev.hearth.ui.testing.FakeAdapters;
-import dev.hearth.ui.testing.FakeKeychain;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.KeyboardDriver;
@@ -22,6 +20,7 @@ import dev.hearth.ui.testing.Screenshots;
 import dev.hearth.ui.testing.SessionFixture;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.wizard.PageId;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +38,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -47,12 +47,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClusterImportIT {
     private static final Path KIT = Path.of("/media/stick/hearth-home.kit.age");
 
+    @TempDir
+    Path folder;
+
     private final FakeAdapters adapters = new FakeAdapters();
     private SessionFixture window;
     private Stage stage;
 
     private void open() {
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
@@ -105,9 +108,9 @@ class ClusterImportIT {
         screenshot("welcome-adopted", "#adoption-cancel");
         click("#adoption-next");
         assertEquals(PageId.CLUSTER, page());
-        assertEquals(Optional.of(Secret.of("canary-sudo")), adapters.find(SecretRef.sudoPassword("node2")));
+        assertEquals(Optional.of(Secret.of("canary-sudo")), adapters.secrets.find(SecretRef.sudoPassword("node2")));
         assertEquals("yes", window.session.draft().get().nodes().getFirst().adopted());
-        assertEquals(List.of("home"), adapters.built);
+        assertEquals(List.of("home"), adapters.store.built);
         assertNull(Fx.get(() -> window.session.view().lookup("#adoption-dialog")));
         Fx.run(stage::close);
     }
@@ -137,7 +140,7 @@ class ClusterImportIT {
         screenshot("welcome-adopted-questions", "#adoption-cancel");
         click("#adoption-next");
         assertEquals(PageId.NETWORK, page());
-        assertEquals(List.of(), adapters.built);
+        assertEquals(List.of(), adapters.store.built);
         Fx.run(stage::close);
     }
 
@@ -162,11 +165,8 @@ class ClusterImportIT {
     }
 
     @Test
-    void opensRecoveryKitOnlyWithCorrectPassphrase() {
-        adapters.recoveryKits.passphrases.put(KIT, "lantern-orbit");
-        adapters.recoveryKits.plan = Optional.of("name: home");
-        adapters.planFile = new PlanFileStore.ReadResult(
-                UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")), List.of());
+    void opensRecoveryKitOnlyWithCorrectPassphrase() throws Exception {
+        addKit(UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
         open();
         click("#welcome-kit");
         type("#kit-opening-passphrase", "lantern");
@@ -184,21 +184,18 @@ class ClusterImportIT {
 
     /** The previous cluster's keychain secrets are dropped, but the passphrase entered here is not. */
     @Test
-    void keepsKitPassphraseAfterAnotherClusterWasOpen() {
-        adapters.recoveryKits.passphrases.put(KIT, "lantern-orbit");
-        adapters.recoveryKits.plan = Optional.of("name: home");
-        adapters.planFile = new PlanFileStore.ReadResult(UiSamples.draft(), List.of());
+    void keepsKitPassphraseAfterAnotherClusterWasOpen() throws Exception {
+        addKit(UiSamples.draft());
         ClusterDraft attic = UiSamples.draft().withName("attic");
-        ((FakeKeychain) adapters.keychain)
-                .entries.put(
-                        "attic",
-                        SecretRetentionPolicy.selectForStorage(
-                                Map.of(SecretRef.recoveryPassphrase(), Secret.of("attic")), attic));
+        adapters.keychain.add(
+                "attic",
+                SecretRetentionPolicy.selectForStorage(
+                        Map.of(SecretRef.recoveryPassphrase(), Secret.of("attic")), attic));
         open();
         Fx.run(() -> window.session.openNew(attic));
         Fx.await(
                 "the keychain has responded",
-                () -> adapters.find(SecretRef.recoveryPassphrase()).isPresent());
+                () -> adapters.secrets.find(SecretRef.recoveryPassphrase()).isPresent());
         Fx.run(() -> window.session.wizard().navigateTo(PageId.WELCOME));
         click("#welcome-kit");
         type("#kit-opening-passphrase", "lantern-orbit");
@@ -207,7 +204,7 @@ class ClusterImportIT {
         click("#kit-opening-next");
         click("#kit-opening-next");
         assertEquals(PageId.CLUSTER, page());
-        assertEquals(Optional.of(Secret.of("lantern-orbit")), adapters.find(SecretRef.recoveryPassphrase()));
+        assertEquals(Optional.of(Secret.of("lantern-orbit")), adapters.secrets.find(SecretRef.recoveryPassphrase()));
         Fx.run(stage::close);
     }
 
@@ -215,7 +212,7 @@ class ClusterImportIT {
     @Test
     void showsHostKeyPromptInPlaceOfImportDialog() {
         open();
-        adapters.hosts.pinned.clear();
+        adapters.hosts.forgetKeys();
         click("#welcome-adoption");
         type("#name", "home");
         type("#nodes-host", "192.168.1.11");
@@ -284,5 +281,11 @@ class ClusterImportIT {
                         Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible))
                 .map(Node::getId)
                 .toList();
+    }
+
+    private void addKit(ClusterDraft plan) throws Exception {
+        Path file = folder.resolve("plan.yaml");
+        adapters.planFiles().write(plan, file);
+        adapters.recoveryKits.add(KIT, "lantern-orbit", Files.readString(file));
     }
 }

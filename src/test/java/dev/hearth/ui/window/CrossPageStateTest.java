@@ -52,7 +52,7 @@ class CrossPageStateTest {
         nodes.onNavigateToProblem(wizard::navigateTo);
         review.setPreflightBlocker(nodes.preflight()::findBlocker);
         review.setInputBlocker(recovery::findPassphraseMismatch);
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.77"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.77");
         adapters.preflight = spec -> UiSamples.passingReport();
     }
 
@@ -97,7 +97,9 @@ class CrossPageStateTest {
         wizard.goToReached(PageId.REVIEW);
         assertTrue(review.primaryText().getValue().startsWith("C_ontinue"), "also what goes on");
         assertEquals(
-                Optional.empty(), adapters.find(SecretRef.recoveryPassphrase()), "neither kit nor keychain gets it");
+                Optional.empty(),
+                adapters.secrets.find(SecretRef.recoveryPassphrase()),
+                "neither kit nor keychain gets it");
         wizard.next();
         assertEquals(PageId.RECOVERY, wizard.currentProperty().get());
         assertEquals(

@@ -71,13 +71,13 @@ class KeyboardTourIT {
 
     private static FakeAdapters realAdapters() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.listed.add(new StoredCluster(
+        adapters.store.add(new StoredCluster(
                 "home",
                 UiSamples.NOW.minus(Duration.ofMinutes(12)),
                 Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
                 3,
                 Optional.empty()));
-        adapters.listed.add(new StoredCluster(
+        adapters.store.add(new StoredCluster(
                 "attic", UiSamples.NOW.minus(Duration.ofHours(5)), Optional.empty(), 1, Optional.empty()));
         return adapters;
     }

@@ -47,6 +47,7 @@ import javafx.scene.control.TextField;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks page states that the Practice tour does not reach, such as a subnet too large for numbered cells and findings
@@ -61,13 +62,13 @@ class PageStatesIT {
                 PageId.WELCOME,
                 () -> {
                     FakeAdapters adapters = new FakeAdapters();
-                    adapters.listed.add(new StoredCluster(
+                    adapters.store.add(new StoredCluster(
                             "home",
                             UiSamples.NOW.minus(Duration.ofMinutes(12)),
                             Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
                             3,
                             Optional.empty()));
-                    adapters.unreadable.add(Problem.blocking(
+                    adapters.store.unreadable.add(Problem.blocking(
                                     ProblemCode.STORE_CORRUPT,
                                     Map.of(
                                             "path",
@@ -109,7 +110,7 @@ class PageStatesIT {
                             "cellar",
                             Optional.of(new LastHealthCheck(UiSamples.NOW, ClusterHealth.Level.BROKEN, 0, 3)));
                     addBuiltCluster(adapters, "garage", Optional.empty());
-                    adapters.listed.add(new StoredCluster(
+                    adapters.store.add(new StoredCluster(
                             "barn",
                             UiSamples.NOW.minus(Duration.ofMinutes(50)),
                             Optional.empty(),
@@ -123,11 +124,11 @@ class PageStatesIT {
                     layOut(window);
                     assertEquals(
                             List.of(
-                                    "Healthy, 2 h ago",
                                     "Degraded: 2 of 3 etcd members healthy, 20 min ago",
-                                    "Degraded, 5 min ago",
                                     "Broken, just now",
                                     "Built 3 days ago, not checked since",
+                                    "Healthy, 2 h ago",
+                                    "Degraded, 5 min ago",
                                     "Build incomplete, 45 min ago"),
                             window.session.view().lookupAll("#recent .h-state").stream()
                                     .map(state -> ((Labeled) state).getText())
@@ -136,7 +137,7 @@ class PageStatesIT {
     }
 
     private static void addBuiltCluster(FakeAdapters adapters, String name, Optional<LastHealthCheck> healthCheck) {
-        adapters.listed.add(new StoredCluster(
+        adapters.store.add(new StoredCluster(
                 name,
                 UiSamples.NOW.minus(Duration.ofMinutes(12)),
                 Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
@@ -151,7 +152,7 @@ class PageStatesIT {
                 PageId.NETWORK,
                 () -> {
                     FakeAdapters adapters = new FakeAdapters();
-                    adapters.saved.add(UiSamples.draft());
+                    adapters.store.add(UiSamples.draft());
                     return adapters;
                 },
                 window -> {
@@ -313,9 +314,9 @@ class PageStatesIT {
     }
 
     @Test
-    void reviewShowsExportedPlan() {
+    void reviewShowsExportedPlan(@TempDir Path stick) {
         PageState state = screenshotReview("review-exported", window -> {
-            window.desktop.chosenPath = Optional.of(Path.of("/media/ann/stick"));
+            window.desktop.chosenPath = Optional.of(stick);
             layOut(window);
             click(window, "#review-save-plan");
             layOut(window);
@@ -384,14 +385,14 @@ class PageStatesIT {
                 PageId.NODES,
                 () -> {
                     FakeAdapters adapters = withDevicesOnLan();
-                    adapters.ssh.hosts.add(new SshHost("pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false));
-                    adapters.ssh.hosts.add(
+                    adapters.ssh.addHost(new SshHost("pi4", "192.168.1.21", "pi", "2222", "~/.ssh/pi", "", false));
+                    adapters.ssh.addHost(
                             new SshHost("attic", "attic.home.arpa", "ann", "", "", "ann@gate.example.com", false));
-                    adapters.ssh.keys = Optional.of(List.of(
+                    adapters.ssh.setAgentKeys(Optional.of(List.of(
                             new LocalSshSettings.AgentKey(
                                     "ssh-ed25519", "SHA256:Zq3vJ1mJ5o0m7i2cN1pXlU0v8q1kY6m3aQ2bB9sT0hE", "ann@desk"),
                             new LocalSshSettings.AgentKey(
-                                    "ssh-rsa", "SHA256:0b9sT0hEZq3vJ1mJ5o0m7i2cN1pXlU0v8q1kY6m3aQ2", "ann@old")));
+                                    "ssh-rsa", "SHA256:0b9sT0hEZq3vJ1mJ5o0m7i2cN1pXlU0v8q1kY6m3aQ2", "ann@old"))));
                     return adapters;
                 },
                 window -> {
@@ -516,9 +517,9 @@ class PageStatesIT {
     private static FakeAdapters withoutPasswords(Optional<java.time.Instant> built) {
         FakeAdapters adapters = withPinnedHostKeys();
         adapters.practice = false;
-        adapters.saved.add(UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
-        adapters.listed.add(
-                new StoredCluster("home", UiSamples.NOW.minus(Duration.ofMinutes(12)), built, 3, Optional.empty()));
+        adapters.store.add(
+                new StoredCluster("home", UiSamples.NOW.minus(Duration.ofMinutes(12)), built, 3, Optional.empty()),
+                UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", "")));
         adapters.accessProblem = Optional.of(
                 Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin")));
         return adapters;
@@ -532,15 +533,17 @@ class PageStatesIT {
                 () -> {
                     FakeAdapters adapters = withPinnedHostKeys();
                     adapters.practice = false;
-                    adapters.saved.add(UiSamples.draft()
-                            .withPlatform(ClusterDraft.Platform.empty()
-                                    .withGit(new ClusterDraft.Git("ssh", "git@github.com:ann/home.git", "", "", ""))));
-                    adapters.listed.add(new StoredCluster(
-                            "home",
-                            UiSamples.NOW.minus(Duration.ofMinutes(12)),
-                            Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
-                            3,
-                            Optional.empty()));
+                    adapters.store.add(
+                            new StoredCluster(
+                                    "home",
+                                    UiSamples.NOW.minus(Duration.ofMinutes(12)),
+                                    Optional.of(UiSamples.NOW.minus(Duration.ofDays(3))),
+                                    3,
+                                    Optional.empty()),
+                            UiSamples.draft()
+                                    .withPlatform(ClusterDraft.Platform.empty()
+                                            .withGit(new ClusterDraft.Git(
+                                                    "ssh", "git@github.com:ann/home.git", "", "", ""))));
                     adapters.replicaIncreases = List.of(
                             new ReplicaIncrease(
                                     ReplicaIncrease.Target.POSTGRES,
@@ -585,7 +588,7 @@ class PageStatesIT {
 
     private static FakeAdapters withPinnedHostKeys() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         adapters.practice = true;
         return adapters;
     }

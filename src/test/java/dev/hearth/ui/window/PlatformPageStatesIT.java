@@ -25,7 +25,6 @@ import dev.hearth.port.DnsCredentialTester.Result;
 import dev.hearth.port.DnsCredentialTester.ServerPropagation;
 import dev.hearth.port.DnsLookup.NameServer;
 import dev.hearth.ui.testing.FakeAdapters;
-import dev.hearth.ui.testing.FakeKeychain;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.PageState;
 import dev.hearth.ui.testing.SessionFixture;
@@ -228,14 +227,10 @@ class PlatformPageStatesIT {
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
                 adapters -> {
-                    adapters.hosts.pinned.add("github.com");
-                    adapters.git.heads.putAll(Map.of(
-                            "main",
-                            "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213",
-                            "dev",
-                            "99887766554433221100ffeeddccbbaa99887766"));
-                    adapters.git.files.putAll(
-                            Map.of("src/Main.java", "", "pom.xml", "", "README.md", "", ".gitignore", ""));
+                    adapters.hosts.trust("github.com");
+                    adapters.git.push(
+                            "main", Map.of("src/Main.java", "", "pom.xml", "", "README.md", "", ".gitignore", ""));
+                    adapters.git.push("dev", Map.of());
                 },
                 window -> {
                     click(window, "#git-test");
@@ -253,9 +248,8 @@ class PlatformPageStatesIT {
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
                 adapters -> {
-                    adapters.hosts.pinned.add("github.com");
-                    adapters.git.heads.putAll(Map.of("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213"));
-                    adapters.git.files.put("src/Main.java", "");
+                    adapters.hosts.trust("github.com");
+                    adapters.git.push("main", Map.of("src/Main.java", ""));
                 },
                 window -> {
                     click(window, "#git-test");
@@ -272,7 +266,7 @@ class PlatformPageStatesIT {
                 "git-tested",
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
-                adapters -> adapters.hosts.pinned.add("github.com"),
+                adapters -> adapters.hosts.trust("github.com"),
                 window -> click(window, "#git-test"));
         state.assertProblems();
         state.assertStatus("git-test-result", "h-done");
@@ -285,7 +279,7 @@ class PlatformPageStatesIT {
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
                 adapters -> {
-                    adapters.hosts.pinned.add("github.com");
+                    adapters.hosts.trust("github.com");
                     adapters.git.problem = Optional.of(Problem.blocking(
                                     ProblemCode.GIT_HOST_KEY_CHANGED,
                                     Map.of(
@@ -309,7 +303,7 @@ class PlatformPageStatesIT {
                 PageId.GIT,
                 Platform.empty().withGit(SSH),
                 adapters -> {
-                    adapters.hosts.pinned.add("github.com");
+                    adapters.hosts.trust("github.com");
                     adapters.git.problem = Optional.of(Problem.blocking(
                                     ProblemCode.GIT_REFUSED,
                                     Map.of("host", "github.com", "url", SSH.location(), "credential", "the deploy key"))
@@ -368,7 +362,7 @@ class PlatformPageStatesIT {
                 "recovery-weak",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "", "/mnt/stick/old.kit.age")),
-                adapters -> adapters.recoveryKits.passphrases.put(Path.of("/mnt/stick/old.kit.age"), "x"),
+                adapters -> adapters.recoveryKits.add(Path.of("/mnt/stick/old.kit.age"), "x"),
                 window -> {
                     type(window, "#recovery-passphrase", "hearth123");
                     type(window, "#recovery-repeat", "hearth12");
@@ -403,8 +397,8 @@ class PlatformPageStatesIT {
                 "recovery-there",
                 PageId.RECOVERY,
                 Platform.empty().withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "")),
-                adapters -> adapters.recoveryKits.passphrases.put(
-                        Path.of("~/hearth-home.kit.age"), "lantern-orbit-mussel-thirteen"),
+                adapters ->
+                        adapters.recoveryKits.add(Path.of("~/hearth-home.kit.age"), "lantern-orbit-mussel-thirteen"),
                 window -> {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
                     type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
@@ -422,7 +416,7 @@ class PlatformPageStatesIT {
                 PageId.RECOVERY,
                 Platform.empty()
                         .withRecovery(new ClusterDraft.Recovery("", "USB stick in the desk", "/mnt/stick/old.kit.age")),
-                adapters -> adapters.recoveryKits.passphrases.put(Path.of("~/hearth-home.kit.age"), "forgotten"),
+                adapters -> adapters.recoveryKits.add(Path.of("~/hearth-home.kit.age"), "forgotten"),
                 window -> {
                     type(window, "#recovery-passphrase", "lantern-orbit-mussel-thirteen");
                     type(window, "#recovery-repeat", "lantern-orbit-mussel-thirteen");
@@ -443,23 +437,20 @@ class PlatformPageStatesIT {
                 .withGit(new Git("ssh", SSH.location(), "hearth/home", "", ""))
                 .withHighAvailability("yes")
                 .withServices(List.of(new Service("nas", "192.168.1.5", "5001", "https")));
-        FakeKeychain keychain = new FakeKeychain();
-        keychain.entries.put(
-                "home",
-                SecretRetentionPolicy.selectForStorage(
-                        Map.of(
-                                SecretRef.dnsCredential(),
-                                Secret.of("secret"),
-                                SecretRef.recoveryPassphrase(),
-                                Secret.of("lantern-orbit-mussel-thirteen")),
-                        UiSamples.draft().withPlatform(platform)));
+        Map<SecretRef, Secret> secrets = SecretRetentionPolicy.selectForStorage(
+                Map.of(
+                        SecretRef.dnsCredential(),
+                        Secret.of("secret"),
+                        SecretRef.recoveryPassphrase(),
+                        Secret.of("lantern-orbit-mussel-thirteen")),
+                UiSamples.draft().withPlatform(platform));
         PageState state = screenshot(
                 "review-platform",
                 PageId.REVIEW,
                 platform,
                 adapters -> {
-                    adapters.keychain = keychain;
-                    adapters.hosts.pinned.add("github.com");
+                    adapters.keychain.add("home", secrets);
+                    adapters.hosts.trust("github.com");
                 },
                 window -> {});
         state.assertShows("review-domain", "*.home.example.com", "192.168.1.201");
@@ -489,7 +480,7 @@ class PlatformPageStatesIT {
             Consumer<SessionFixture> prepare) {
         FakeAdapters adapters = new FakeAdapters();
         setUp.accept(adapters);
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         adapters.practice = true;
         return SessionFixture.screenshot(name, page, adapters, window -> {
             window.session.openNew(UiSamples.draft().withPlatform(platform));

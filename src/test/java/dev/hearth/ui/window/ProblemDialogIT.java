@@ -14,14 +14,17 @@ import dev.hearth.ui.testing.FakeAdapters;
 import dev.hearth.ui.testing.Fx;
 import dev.hearth.ui.testing.HeadlessToolkit;
 import dev.hearth.ui.testing.Screenshots;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(HeadlessToolkit.class)
 class ProblemDialogIT {
@@ -57,9 +60,9 @@ class ProblemDialogIT {
     }
 
     @Test
-    void showsSaveErrorOnlyWhileUnsaved() {
+    void showsSaveErrorOnlyWhileUnsaved(@TempDir Path stick) throws Exception {
         FakeAdapters fullDisk = new FakeAdapters();
-        fullDisk.storeProblem = Optional.of(Problem.blocking(
+        fullDisk.store.problem = Optional.of(Problem.blocking(
                         ProblemCode.STORE_UNWRITABLE,
                         Map.of("path", "/home/robin/.local/share/hearth/clusters/home/draft.yaml"))
                 .withDetail("No space left on device"));
@@ -76,11 +79,17 @@ class ProblemDialogIT {
             app.screenshot("unsaved");
             app.keyboard.tabTo("problem-go-on").press(KeyCode.SPACE);
             assertNull(Fx.get(() -> app.scene().lookup("#problem-dialog")));
-            assertCloseIsGuarded(app);
-            assertEquals(
-                    "192.168.7.0/24",
-                    fullDisk.written.values().iterator().next().network().subnet());
-            fullDisk.storeProblem = Optional.empty();
+            assertCloseIsGuarded(app, stick);
+            try (Stream<Path> files = Files.list(stick)) {
+                assertEquals(
+                        "192.168.7.0/24",
+                        fullDisk.planFiles()
+                                .read(files.findFirst().orElseThrow())
+                                .draft()
+                                .network()
+                                .subnet());
+            }
+            fullDisk.store.problem = Optional.empty();
             Fx.run(() -> app.window().session().save());
             assertNull(Fx.get(() -> app.scene().lookup("#unsaved")));
             assertTrue(Fx.get(() -> app.window().mayClose(app.stage(), () -> {})), "all is saved");
@@ -88,7 +97,7 @@ class ProblemDialogIT {
     }
 
     /** Closing the window prompts the user. Escape loses nothing, and the draft can be saved elsewhere. */
-    private static void assertCloseIsGuarded(AppFixture app) {
+    private static void assertCloseIsGuarded(AppFixture app, Path folder) {
         List<String> closed = new CopyOnWriteArrayList<>();
         assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("once"))));
         Fx.await("it is asked", () -> app.scene().lookup("#unsaved-dialog") != null);
@@ -103,7 +112,7 @@ class ProblemDialogIT {
 
         assertFalse(Fx.get(() -> app.window().mayClose(app.stage(), () -> closed.add("again"))));
         Fx.await("it is asked again", () -> app.scene().lookup("#unsaved-dialog") != null);
-        app.desktop.chosenPath = Optional.of(Path.of("/media/robin/stick"));
+        app.desktop.chosenPath = Optional.of(folder);
         app.keyboard.tabTo("unsaved-elsewhere").press(KeyCode.SPACE);
         Fx.await("the window closes", () -> closed.equals(List.of("again")));
     }

@@ -38,8 +38,8 @@ class ReopenNavigationIT {
     @Test
     void missingSecretButtonFocusesPassphraseField() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
-        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
+        adapters.store.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
         adapters.accessProblem =
                 Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));
         adapters.hosts.encryptedKeys.add("~/.ssh/id_ed25519");
@@ -56,7 +56,7 @@ class ReopenNavigationIT {
     @Test
     void reopensDraftOnNodesPage() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
+        adapters.store.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(
                 () -> Screenshots.show(Theme.LIGHT, window.session.view(), Screenshots.WIDTH, Screenshots.HEIGHT));
@@ -74,7 +74,7 @@ class ReopenNavigationIT {
             session.openNew(UiSamples.draft());
             session.wizard().navigateTo(PageId.WELCOME);
             session.draft().set(typed);
-            adapters.storeProblem =
+            adapters.store.problem =
                     Optional.of(Problem.blocking(ProblemCode.STORE_UNWRITABLE, Map.of("path", "/full")));
             session.openNew(UiSamples.draft().withName("cabin"));
             assertEquals(typed, session.draft().get());
@@ -84,10 +84,10 @@ class ReopenNavigationIT {
                     session.wizard().visibleProblems().stream()
                             .map(Problem::code)
                             .toList());
-            adapters.storeProblem = Optional.empty();
+            adapters.store.problem = Optional.empty();
             session.openNew(UiSamples.draft().withName("cabin"));
             assertEquals("cabin", session.draft().get().name());
-            assertTrue(adapters.saved.contains(typed));
+            assertTrue(adapters.store.saved.contains(typed));
             assertEquals(
                     List.of(), session.wizard().page(PageId.WELCOME).problems().getValue());
         });
@@ -96,7 +96,7 @@ class ReopenNavigationIT {
     @Test
     void reopensInterruptedBuildOnReviewWithLinkToMissingSecret() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.listed.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
+        adapters.store.add(new StoredCluster("attic", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
         adapters.journals.put("attic", UiSamples.interruptedRun(UiSamples.NOW));
         adapters.accessProblem =
                 Optional.of(Problem.blocking(ProblemCode.SSH_PASSPHRASE_MISSING, Map.of("path", "~/.ssh/id_ed25519")));

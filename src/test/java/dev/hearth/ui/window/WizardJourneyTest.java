@@ -387,16 +387,16 @@ class WizardJourneyTest {
         var prompt = nodes.hostKeyCheck().promptProperty().get().orElseThrow();
         assertEquals(3, prompt.keys().size());
         prompt.answer().accept(false);
-        assertTrue(adapters.hosts.pinned.isEmpty());
+        assertTrue(adapters.hosts.pinned().isEmpty());
         nodes.runPreflight(() -> {});
         nodes.hostKeyCheck().promptProperty().get().orElseThrow().answer().accept(true);
-        assertEquals(3, adapters.hosts.pinned.size());
+        assertEquals(3, adapters.hosts.pinned().size());
         assertTrue(nodes.preflight().isResultCurrent());
     }
 
     @Test
     void findingsBlockBuildUntilAccepted() {
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         adapters.preflight = spec -> new Preflight.Report(
                 UiSamples.NOW,
                 UiSamples.reportWithFindings().findings().stream()
@@ -417,13 +417,13 @@ class WizardJourneyTest {
         draft.set(UiSamples.draft().withSsh(new ClusterDraft.Ssh("admin", "", "password", "", "password", "")));
         nodes.secrets().enter(NodeSecrets.Kind.SUDO, "canary-1234");
         nodes.onLeave();
-        assertEquals(3, adapters.secrets.size());
+        assertEquals(3, adapters.secrets.snapshot().size());
         assertFalse(draft.get().toString().contains("canary"));
     }
 
     @Test
     void reportsConnectionFailureAtItsNode() {
-        adapters.hosts.pinned.add("192.168.1.11");
+        adapters.hosts.trust("192.168.1.11");
         adapters.hosts.problems.put(
                 "192.168.1.11",
                 Problem.blocking(ProblemCode.SSH_REFUSED, Map.of("host", "192.168.1.11", "port", "22")));
@@ -486,7 +486,7 @@ class WizardJourneyTest {
     }
 
     private void toReview() {
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         draft.set(UiSamples.draft());
         wizard.next();
         wizard.next();

@@ -116,32 +116,32 @@ class CertificatesViewModelTest {
     @Test
     void keepsSecretsSeparatePerProvider() {
         enterRoute53();
-        assertEquals(Optional.of(Secret.of("canary-secret")), adapters.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-secret")), adapters.secrets.find(SecretRef.dnsCredential()));
         type("certificates.provider", "cloudflare");
-        assertEquals(Optional.empty(), adapters.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), adapters.secrets.find(SecretRef.dnsCredential()));
         assertEquals("", page.field("certificates.credential").textProperty().get());
         type("certificates.credential", " canary-token\n");
-        assertEquals(Optional.of(Secret.of("canary-token")), adapters.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-token")), adapters.secrets.find(SecretRef.dnsCredential()));
         type("certificates.provider", "route53");
         assertEquals(
                 "canary-secret",
                 page.field("certificates.credential").textProperty().get());
-        assertEquals(Optional.of(Secret.of("canary-secret")), adapters.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.of(Secret.of("canary-secret")), adapters.secrets.find(SecretRef.dnsCredential()));
         assertEquals(
                 "AKIAIOSFODNN7EXAMPLE",
                 page.field("certificates.route53.access-key-id").textProperty().get());
         assertFalse(draft.get().toString().contains("canary"));
         page.reset();
-        assertEquals(Map.of(), adapters.secrets);
+        assertEquals(Map.of(), adapters.secrets.snapshot());
     }
 
     @Test
     void dropsKeychainSecretWhenProviderChanges() {
         type("certificates.provider", "cloudflare");
         draft.open(draft.get().withName("lab"));
-        adapters.put(SecretRef.dnsCredential(), Secret.of("canary-of-cloudflare"));
+        adapters.secrets.put(SecretRef.dnsCredential(), Secret.of("canary-of-cloudflare"));
         type("certificates.provider", "digitalocean");
-        assertEquals(Optional.empty(), adapters.find(SecretRef.dnsCredential()));
+        assertEquals(Optional.empty(), adapters.secrets.find(SecretRef.dnsCredential()));
         assertTrue(problems().contains("certificates.credential DNS_CREDENTIAL_MISSING"));
     }
 

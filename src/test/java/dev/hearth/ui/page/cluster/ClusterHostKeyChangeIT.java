@@ -45,8 +45,8 @@ class ClusterHostKeyChangeIT {
     private MaintenanceViewModel maintenance;
 
     private Stage open() {
-        fake.hosts.pinned.addAll(Set.of("192.168.5.11", "192.168.5.12", "192.168.5.13"));
-        fake.hosts.changed.add("192.168.5.12");
+        fake.hosts.trust("192.168.5.11", "192.168.5.12", "192.168.5.13");
+        fake.hosts.changeKey("192.168.5.12");
         return Fx.get(() -> {
             ClusterViewModel cluster = fake.createViewModel(0.5);
             maintenance = new ViewModelFactory(fake.adapters()).maintenance(fake.context(), cluster);
@@ -77,7 +77,7 @@ class ClusterHostKeyChangeIT {
                 Fx.get(() -> AccessibilityCheck.findViolations(stage.getScene().getRoot())));
         int dryRunCount = fake.dryRunListeners.size();
         trust(new KeyboardDriver(stage).tabTo("cluster-new-key"));
-        assertEquals(Set.of(), fake.hosts.changed);
+        assertEquals(Set.of(), fake.hosts.changed());
         assertEquals(dryRunCount + 1, fake.dryRunListeners.size());
         Fx.run(stage::close);
     }
@@ -88,7 +88,7 @@ class ClusterHostKeyChangeIT {
         fake.failure = Optional.of(CHANGED);
         Fx.run(() -> maintenance.openAndConfirm(OperationType.DRILL, "", "", false));
         trust(new KeyboardDriver(stage).tabTo("aftercare-new-key"));
-        assertEquals(Set.of(), fake.hosts.changed);
+        assertEquals(Set.of(), fake.hosts.changed());
         assertEquals(
                 Optional.empty(),
                 Fx.get(() -> maintenance.confirmationProperty().getValue()));

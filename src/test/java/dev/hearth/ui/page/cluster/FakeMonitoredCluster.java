@@ -56,9 +56,9 @@ import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.run.ScriptedRun;
-import dev.hearth.ui.testing.FakeRemoteHosts;
 import dev.hearth.ui.testing.FixedJournals;
 import dev.hearth.ui.testing.IdleHomelab;
+import dev.hearth.ui.testing.OnDemandHosts;
 import dev.hearth.ui.testing.ScriptedRunPlan;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -112,7 +112,7 @@ final class FakeMonitoredCluster {
     List<LocalVolume> volumes = List.of();
 
     List<ReplicaIncrease> replicaSuggestions = List.of();
-    final FakeRemoteHosts hosts = new FakeRemoteHosts();
+    final OnDemandHosts hosts = new OnDemandHosts();
     final SecretStore secrets = new InMemorySecretStore(Map.of());
     /** The journal of earlier runs. */
     List<JournalEntry> journal = List.of();

@@ -19,7 +19,6 @@ import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.page.git.GitConnectionTestViewModel.Phase;
 import dev.hearth.ui.page.git.RepositoryContents.Ownership;
 import dev.hearth.ui.testing.FakeAdapters;
-import dev.hearth.ui.testing.FakeGitRemotes;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -29,6 +28,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ class GitViewModelIT {
     @BeforeEach
     void open() {
         draft.set(UiSamples.draft());
-        adapters.hosts.pinned.add("github.com");
+        adapters.hosts.trust("github.com");
     }
 
     private void type(String path, String text) {
@@ -101,10 +102,10 @@ class GitViewModelIT {
         assertEquals(List.of(), adapters.git.opened);
         type("git.token", "canary-token");
         assertEquals(List.of(), problems());
-        assertEquals(Optional.of(Secret.of("canary-token")), adapters.find(SecretRef.gitToken()));
+        assertEquals(Optional.of(Secret.of("canary-token")), adapters.secrets.find(SecretRef.gitToken()));
         assertFalse(draft.get().toString().contains("canary"));
         page.reset();
-        assertEquals(Map.of(), adapters.secrets);
+        assertEquals(Map.of(), adapters.secrets.snapshot());
     }
 
     @ParameterizedTest
@@ -139,7 +140,7 @@ class GitViewModelIT {
                         .withGit(new ClusterDraft.Git(
                                 "", "https://oauth2:canary@git.example.com/home.git", "", "", ""))));
         assertFalse(draft.get().toString().contains("canary"));
-        assertEquals(Optional.of(Secret.of("canary")), adapters.find(SecretRef.gitToken()));
+        assertEquals(Optional.of(Secret.of("canary")), adapters.secrets.find(SecretRef.gitToken()));
     }
 
     @Test
@@ -147,7 +148,7 @@ class GitViewModelIT {
         type("git.kind", "https");
         type("git.place", "https://git.example.com/home.git");
         draft.open(draft.get().withName("lab"));
-        adapters.put(SecretRef.gitToken(), Secret.of("canary-kept"));
+        adapters.secrets.put(SecretRef.gitToken(), Secret.of("canary-kept"));
         type("git.place", "https://git.example.com/lab.git");
         page.toggleConnectionTest();
         assertEquals(1, adapters.git.opened.size());
@@ -157,14 +158,14 @@ class GitViewModelIT {
         type("git.token", "canary-typed");
         type("git.place", "https://git.example.com/lab.git");
         page.onLeave();
-        assertEquals(Optional.empty(), adapters.find(SecretRef.gitToken()));
+        assertEquals(Optional.empty(), adapters.secrets.find(SecretRef.gitToken()));
         assertEquals("", page.field("git.token").textProperty().get());
         assertEquals(1, adapters.git.opened.size());
     }
 
     @Test
     void confirmsUnknownHostKeyBeforeConnecting() {
-        adapters.hosts.pinned.clear();
+        adapters.hosts.forgetKeys();
         enterSshRepository();
         page.toggleConnectionTest();
         var question =
@@ -174,7 +175,7 @@ class GitViewModelIT {
         assertEquals(List.of(), adapters.git.opened);
         question.answer().accept(false);
         assertEquals(Phase.NOT_RUN, phase());
-        assertTrue(adapters.hosts.pinned.isEmpty());
+        assertTrue(adapters.hosts.pinned().isEmpty());
         page.toggleConnectionTest();
         page.connectionTest()
                 .hostKeyCheck()
@@ -183,14 +184,14 @@ class GitViewModelIT {
                 .orElseThrow()
                 .answer()
                 .accept(true);
-        assertTrue(adapters.hosts.pinned.contains("github.com"));
+        assertTrue(adapters.hosts.pinned().contains("github.com"));
         assertEquals(Phase.SUCCEEDED, phase());
         assertEquals(new GitTarget.Ssh(SSH_URL, "main", null), adapters.git.opened.getFirst());
     }
 
     @Test
     void acceptsChangedHostKeyOnlyAfterConfirmation() {
-        adapters.hosts.changed.add("github.com");
+        adapters.hosts.changeKey("github.com");
         enterSshRepository();
         page.toggleConnectionTest();
         page.connectionTest()
@@ -200,7 +201,7 @@ class GitViewModelIT {
                 .orElseThrow()
                 .answer()
                 .accept(false);
-        assertEquals(Set.of("github.com"), adapters.hosts.changed);
+        assertEquals(Set.of("github.com"), adapters.hosts.changed());
         assertEquals(List.of(), adapters.git.opened);
         page.toggleConnectionTest();
         page.connectionTest()
@@ -210,7 +211,7 @@ class GitViewModelIT {
                 .orElseThrow()
                 .answer()
                 .accept(true);
-        assertEquals(Set.of(), adapters.hosts.changed);
+        assertEquals(Set.of(), adapters.hosts.changed());
         assertEquals(Phase.SUCCEEDED, phase());
     }
 
@@ -224,10 +225,7 @@ class GitViewModelIT {
     })
     void classifiesRepositoryContents(String branch, String files, Ownership ownership) {
         if (!branch.isEmpty()) {
-            adapters.git.heads.put(branch, "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
-        }
-        if (!files.isEmpty()) {
-            List.of(files.split(" ")).forEach(file -> adapters.git.files.put(file, ""));
+            adapters.git.push(branch, Stream.of(files.split(" ")).collect(Collectors.toMap(file -> file, file -> "")));
         }
         enterSshRepository();
         page.toggleConnectionTest();
@@ -245,8 +243,7 @@ class GitViewModelIT {
 
     @Test
     void blocksOnForeignContentUntilDedicatedBranchIsChosen() {
-        adapters.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
-        adapters.git.files.put("src/Main.java", "");
+        adapters.git.push("main", Map.of("src/Main.java", ""));
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
@@ -266,14 +263,15 @@ class GitViewModelIT {
 
     @Test
     void blocksOnBranchOfAnotherCluster() {
-        adapters.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
-        adapters.git.files.put(
-                GitOwnershipMarker.FILE,
-                GitOwnershipMarker.formatClusterLine(draft.get().name()));
+        adapters.git.push(
+                "main",
+                Map.of(
+                        GitOwnershipMarker.FILE,
+                        GitOwnershipMarker.formatClusterLine(draft.get().name())));
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(List.of(), problems());
-        adapters.git.files.put(GitOwnershipMarker.FILE, GitOwnershipMarker.formatClusterLine("another"));
+        adapters.git.push("main", Map.of(GitOwnershipMarker.FILE, GitOwnershipMarker.formatClusterLine("another")));
         page.toggleConnectionTest();
         assertEquals(
                 Ownership.ANOTHER,
@@ -290,7 +288,7 @@ class GitViewModelIT {
 
     @Test
     void clearsLocationWhenUserChoosesAnotherRepository() {
-        adapters.git.heads.put("master", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
+        adapters.git.push("master", Map.of());
         enterSshRepository();
         page.toggleConnectionTest();
         assertEquals(List.of("git.branch GIT_FOREIGN"), problems());
@@ -301,8 +299,7 @@ class GitViewModelIT {
 
     @Test
     void reportsForeignFolderAtLocationField() {
-        adapters.git.heads.put("main", "1a2b3c4d5e6f708192a3b4c5d6e7f80910111213");
-        adapters.git.files.put("letters.txt", "");
+        adapters.git.push("main", Map.of("letters.txt", ""));
         type("git.kind", "folder");
         type("git.place", "~/letters");
         page.toggleConnectionTest();
@@ -346,7 +343,7 @@ class GitViewModelIT {
         type("git.place", "~/home-cluster");
         assertTrue(page.onPrimaryAction());
         assertEquals(List.of(), adapters.git.opened, "a test would make the folder");
-        adapters.hosts.pinned.clear();
+        adapters.hosts.forgetKeys();
         enterSshRepository();
         assertEquals("Test and co_ntinue", page.primaryText().getValue());
         assertFalse(page.onPrimaryAction());
@@ -382,7 +379,7 @@ class GitViewModelIT {
     void doesNotAdvanceWhenInputChangesDuringTest() {
         List<String> navigations = new ArrayList<>();
         page.onReady(() -> navigations.add("next"));
-        adapters.hosts.pinned.clear();
+        adapters.hosts.forgetKeys();
         enterSshRepository();
         assertFalse(page.onPrimaryAction());
         type("git.branch", "other");
@@ -418,7 +415,8 @@ class GitViewModelIT {
         enterSshRepository();
         page.showKey();
         assertEquals(
-                FakeGitRemotes.KEY, page.connectionTest().publicKeyProperty().get());
+                "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHByYWN0aWNl hearth practice",
+                page.connectionTest().publicKeyProperty().get());
         assertEquals(Phase.NOT_RUN, phase());
         type("git.key", "~/.ssh/other");
         assertEquals("", page.connectionTest().publicKeyProperty().get(), "another key is another line");

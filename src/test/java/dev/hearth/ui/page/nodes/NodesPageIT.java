@@ -50,7 +50,7 @@ class NodesPageIT {
 
     private static Stage show(int width) {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         adapters.preflight = spec -> UiSamples.passingReport();
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), width, 700));

@@ -21,8 +21,8 @@ import dev.hearth.port.RecoveryKitStore;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.ui.clusterimport.ClusterImport.Imported;
 import dev.hearth.ui.draft.DraftModel;
-import dev.hearth.ui.testing.FakeRemoteHosts;
 import dev.hearth.ui.testing.IdleHomelab;
+import dev.hearth.ui.testing.OnDemandHosts;
 import dev.hearth.ui.testing.UiSamples;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -61,8 +61,8 @@ class RecoveryKitImportViewModelIT {
     void setUpNewWorkstation() throws Exception {
         clusters = new FolderClusterStore(home.resolve("clusters"));
         kit = home.resolve("hearth-home.kit.age");
-        FakeRemoteHosts hosts = new FakeRemoteHosts();
-        hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        OnDemandHosts hosts = new OnDemandHosts();
+        hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         RecoveryKitStore kits = new AgeRecoveryKits(home, WORK_FACTOR);
         Adapters adapters = new ForwardingAdapters(IdleHomelab.ADAPTERS) {
             @Override

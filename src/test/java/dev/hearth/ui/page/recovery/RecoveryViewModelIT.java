@@ -65,7 +65,7 @@ class RecoveryViewModelIT {
         assertEquals(List.of("recovery.repeat PASSPHRASE_DIFFERS"), problems());
         type("recovery.repeat", STRONG_PASSPHRASE);
         assertEquals(List.of(), problems());
-        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), adapters.find(SecretRef.recoveryPassphrase()));
+        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), adapters.secrets.find(SecretRef.recoveryPassphrase()));
         assertFalse(draft.get().toString().contains(STRONG_PASSPHRASE));
     }
 
@@ -126,7 +126,7 @@ class RecoveryViewModelIT {
         assertEquals(List.of("recovery.restore-passphrase FIELD_EMPTY"), problems());
         type("recovery.restore-passphrase", "older");
         assertEquals(List.of(), problems());
-        assertEquals(Optional.of(Secret.of("older")), adapters.find(SecretRef.restorePassphrase()));
+        assertEquals(Optional.of(Secret.of("older")), adapters.secrets.find(SecretRef.restorePassphrase()));
     }
 
     @Test
@@ -162,7 +162,7 @@ class RecoveryViewModelIT {
     @Test
     void decryptsExistingKitWhenPassphraseIsEntered() {
         assertEquals(ExistingKitCheck.Phase.ABSENT, existingKitPhase());
-        adapters.recoveryKits.passphrases.put(KIT, STRONG_PASSPHRASE);
+        adapters.recoveryKits.add(KIT, STRONG_PASSPHRASE);
         page.onEnter();
         assertEquals(ExistingKitCheck.Phase.LOCKED, existingKitPhase());
         type("recovery.passphrase", "another-orbit-mussel-thirteen");
@@ -184,14 +184,14 @@ class RecoveryViewModelIT {
 
     @Test
     void restoresFromExistingKitOnRequest() {
-        adapters.recoveryKits.passphrases.put(KIT, STRONG_PASSPHRASE);
+        adapters.recoveryKits.add(KIT, STRONG_PASSPHRASE);
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         page.field("recovery.passphrase").markTouched();
         assertFalse(page.restoresFromExistingKit());
         page.restoreFromExistingKit();
         assertEquals(KIT.toString(), draft.get().platform().recovery().restore());
-        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), adapters.find(SecretRef.restorePassphrase()));
+        assertEquals(Optional.of(Secret.of(STRONG_PASSPHRASE)), adapters.secrets.find(SecretRef.restorePassphrase()));
         assertEquals(true, page.restoresFromExistingKit());
         assertEquals(List.of(), problems());
     }
@@ -204,7 +204,7 @@ class RecoveryViewModelIT {
         type("recovery.restore-passphrase", "older");
         page.field("recovery.restore").markTouched();
         assertEquals(List.of("recovery.restore KIT_MISSING"), problems());
-        adapters.recoveryKits.passphrases.put(Path.of("/mnt/stick/old.kit.age"), "oldest");
+        adapters.recoveryKits.add(Path.of("/mnt/stick/old.kit.age"), "oldest");
         page.onEnter();
         assertEquals(List.of("recovery.restore-passphrase KIT_PASSPHRASE_WRONG"), problems());
         type("recovery.restore-passphrase", "oldest");
@@ -217,13 +217,13 @@ class RecoveryViewModelIT {
         type("recovery.passphrase", STRONG_PASSPHRASE);
         type("recovery.repeat", STRONG_PASSPHRASE);
         page.reset();
-        assertEquals(Map.of(), adapters.secrets);
+        assertEquals(Map.of(), adapters.secrets.snapshot());
         assertEquals("", page.field("recovery.repeat").textProperty().get());
         assertEquals(List.of("recovery.passphrase FIELD_EMPTY"), problems());
-        adapters.put(SecretRef.recoveryPassphrase(), Secret.of("typed where a node was added"));
-        adapters.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
+        adapters.secrets.put(SecretRef.recoveryPassphrase(), Secret.of("typed where a node was added"));
+        adapters.secrets.put(SecretRef.checkPassphrase(), Secret.of("of an old copy"));
         page.reset();
-        assertEquals(Map.of(), adapters.secrets);
+        assertEquals(Map.of(), adapters.secrets.snapshot());
     }
 
     @Test

@@ -20,7 +20,6 @@ import dev.hearth.ui.window.ViewModelFactory;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import javafx.scene.Parent;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -34,8 +33,8 @@ class RunHostKeyChangeIT {
 
     @Test
     void retriesAfterNewHostKeyIsTrusted() {
-        scenario.hosts.pinned.addAll(Set.of("192.168.5.11", "192.168.5.12", "192.168.5.13"));
-        scenario.hosts.changed.add("192.168.5.12");
+        scenario.hosts.trust("192.168.5.11", "192.168.5.12", "192.168.5.13");
+        scenario.hosts.changeKey("192.168.5.12");
         Stage stage = Fx.get(() -> {
             RunViewModel model = new ViewModelFactory(scenario.adapters())
                     .run(scenario.draft, Texts.forLocale(Locale.ENGLISH), scenario::now, new DirectRelay());
@@ -69,7 +68,7 @@ class RunHostKeyChangeIT {
         keyboard.tabTo("run-card-new-key").press(KeyCode.SPACE);
         assertEquals("host-key-refuse", keyboard.focusedId());
         keyboard.press(KeyCode.SPACE);
-        assertTrue(scenario.hosts.changed.contains("192.168.5.12"));
+        assertTrue(scenario.hosts.changed().contains("192.168.5.12"));
         assertEquals(1, scenario.startedModes.size(), "it would fail again");
         assertEquals("run-card-new-key", keyboard.focusedId());
         keyboard.press(KeyCode.SPACE)
@@ -77,7 +76,7 @@ class RunHostKeyChangeIT {
                 .press(KeyCode.SPACE)
                 .tabTo("host-key-trust")
                 .press(KeyCode.SPACE);
-        assertFalse(scenario.hosts.changed.contains("192.168.5.12"));
+        assertFalse(scenario.hosts.changed().contains("192.168.5.12"));
         assertEquals(2, scenario.startedModes.size());
         Fx.run(stage::close);
     }

@@ -47,8 +47,8 @@ import dev.hearth.port.SecretStore;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.graph.SamplePlans;
 import dev.hearth.ui.hostkey.ChangedHostKeyAction;
-import dev.hearth.ui.testing.FakeRemoteHosts;
 import dev.hearth.ui.testing.IdleHomelab;
+import dev.hearth.ui.testing.OnDemandHosts;
 import dev.hearth.ui.testing.ScriptedRunPlan;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageContext;
@@ -83,7 +83,7 @@ public final class ScriptedRun {
     FailureDiagnostics diagnosis = (spec, failures) -> failure -> List.of();
 
     final InMemorySecretStore secrets = new InMemorySecretStore();
-    final FakeRemoteHosts hosts = new FakeRemoteHosts();
+    final OnDemandHosts hosts = new OnDemandHosts();
     private Consumer<JournalEntry> listener = entry -> {};
     private Consumer<LogLine> log = line -> {};
     private final List<JournalEntry> entries = new ArrayList<>();

@@ -15,6 +15,7 @@ import dev.hearth.domain.secret.Secret;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.port.KubeconfigStore;
 import dev.hearth.port.NodeWatch;
+import dev.hearth.simulator.workstation.SimulatedKubeconfigs;
 import dev.hearth.ui.testing.FixedJournals;
 import dev.hearth.ui.testing.IdleHomelab;
 import java.nio.file.Path;
@@ -25,20 +26,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A fake workstation with a kubeconfig that the test configures. */
+/**
+ * The simulator's kubeconfigs with a scripted plan and node watch, so that a test controls each update that the summary
+ * receives.
+ */
 final class FakeSummaryAdapters {
+    private static final String CLUSTER = "homelab";
+    private static final Secret KUBECONFIG = Secret.of("apiVersion: v1");
+
     Instant now = Instant.parse("2026-11-22T10:00:00Z");
     /** The journal of earlier runs, and the plan against which it is replayed. */
     List<JournalEntry> journal = List.of();
 
     Optional<PreparedPlan> prepared = Optional.empty();
     final List<String> merged = new ArrayList<>();
-    boolean contains;
-    Optional<Path> backup = Optional.empty();
     Optional<Problem> failure = Optional.empty();
 
     /** The active node watchers. They receive only the updates that the test sends. */
     final List<Consumer<NodeWatch.Snapshot>> watchers = new ArrayList<>();
+
+    private final SimulatedKubeconfigs kubeconfigs = new SimulatedKubeconfigs(Path.of("/home/me"));
+
+    FakeSummaryAdapters() {
+        kubeconfigs.merge(kubeconfigOf(CLUSTER), CLUSTER, KUBECONFIG);
+    }
+
+    /** Adds a cluster to the user's default kubeconfig without recording the merge. */
+    void addToDefaultKubeconfig(String cluster) {
+        kubeconfigs.merge(kubeconfigs.defaultFile(), cluster, KUBECONFIG);
+    }
+
+    private static Path kubeconfigOf(String cluster) {
+        return Path.of("/home/me/.local/share/hearth", cluster, "kubeconfig");
+    }
 
     private NodeWatch watch(Consumer<NodeWatch.Snapshot> watcher) {
         watchers.add(watcher);
@@ -49,12 +69,12 @@ final class FakeSummaryAdapters {
         return new ForwardingAdapters(IdleHomelab.ADAPTERS) {
             @Override
             public KubeconfigStore kubeconfigs() {
-                return new StubKubeconfigs();
+                return new RecordingKubeconfigs();
             }
 
             @Override
             public Path kubeconfig(String cluster) {
-                return Path.of("/home/me/.local/share/hearth", cluster, "kubeconfig");
+                return kubeconfigOf(cluster);
             }
 
             @Override
@@ -95,20 +115,21 @@ final class FakeSummaryAdapters {
         };
     }
 
-    private final class StubKubeconfigs implements KubeconfigStore {
+    /** Records merges and fails them on request. */
+    private final class RecordingKubeconfigs implements KubeconfigStore {
         @Override
         public void archive(Path file) {
-            throw new UnsupportedOperationException("no page here begins a cluster");
+            kubeconfigs.archive(file);
         }
 
         @Override
         public Path defaultFile() {
-            return Path.of("/home/me/.kube/config");
+            return kubeconfigs.defaultFile();
         }
 
         @Override
         public boolean contains(Path file, String name, Secret kubeconfig) {
-            return contains;
+            return kubeconfigs.contains(file, name, kubeconfig);
         }
 
         @Override
@@ -117,12 +138,12 @@ final class FakeSummaryAdapters {
                 throw failure.get().asException();
             }
             merged.add(name);
-            return backup;
+            return kubeconfigs.merge(file, name, kubeconfig);
         }
 
         @Override
-        public Secret load(Path file) {
-            return Secret.of("apiVersion: v1");
+        public Secret load(Path file) throws ProblemException {
+            return kubeconfigs.load(file);
         }
     }
 }

@@ -21,7 +21,6 @@ import dev.hearth.ui.members.ClusterMember;
 import dev.hearth.ui.page.run.ScriptedRun;
 import dev.hearth.ui.page.summary.SummaryViewModel.MergeState;
 import dev.hearth.ui.window.ViewModelFactory;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -271,18 +270,18 @@ class SummaryViewModelTest {
         model.cancelMerge();
         assertEquals(MergeState.OFFERED, model.mergeStateProperty().getValue());
         model.requestMerge();
-        fake.backup = Optional.of(Path.of("/home/me/.kube/config.1"));
+        fake.addToDefaultKubeconfig("other");
         model.merge();
         assertEquals(List.of("homelab"), fake.merged);
         assertEquals(MergeState.DONE, model.mergeStateProperty().getValue());
         assertTrue(
-                model.mergeMessageProperty().get().contains("config.1"),
+                model.mergeMessageProperty().get().contains("config.before-hearth"),
                 model.mergeMessageProperty().get());
     }
 
     @Test
     void doesNotOfferMergeWhenAlreadyMerged() {
-        fake.contains = true;
+        fake.addToDefaultKubeconfig("homelab");
         SummaryViewModel model = open(new ScriptedRun(3).runToSuccess());
         model.onEnter();
         assertEquals(MergeState.DONE, model.mergeStateProperty().getValue());

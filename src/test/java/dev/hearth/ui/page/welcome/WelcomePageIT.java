@@ -25,7 +25,7 @@ class WelcomePageIT {
     void alignsClusterListInColumns() {
         String longest = "the-cluster-behind-the-shelf-in-the-old-workshop";
         FakeAdapters adapters = new FakeAdapters();
-        adapters.listed.addAll(List.of(saved("home", 3), saved("attic", 1), saved(longest, 11)));
+        List.of(saved("home", 3), saved("attic", 1), saved(longest, 11)).forEach(adapters.store::add);
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters));
         Stage stage = Fx.get(() -> Screenshots.show(Theme.LIGHT, window.session.view(), 1024, 700));
         Screenshots.settle(stage);

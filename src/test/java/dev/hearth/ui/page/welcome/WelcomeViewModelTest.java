@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.hearth.adapter.storage.FolderClusterStore;
-import dev.hearth.adapter.storage.YamlPlanFiles;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.problem.Problem;
@@ -182,7 +181,6 @@ class WelcomeViewModelTest {
 
     @Test
     void reportsUnparsablePlanFileAsSingleProblem() throws Exception {
-        adapters.files = new YamlPlanFiles();
         welcome = createViewModel();
         open("name: home\nnodes:\n\t- name: a\n");
         assertEquals(List.of(ProblemCode.PLAN_FILE_UNREADABLE), codes());
@@ -201,7 +199,6 @@ class WelcomeViewModelTest {
     }
 
     private void open(String plan) throws Exception {
-        adapters.files = new YamlPlanFiles();
         welcome = createViewModel();
         desktop.chosenPath = Optional.of(Files.writeString(home.resolve("plan.yaml"), plan, StandardCharsets.UTF_8));
         welcome.openFile();

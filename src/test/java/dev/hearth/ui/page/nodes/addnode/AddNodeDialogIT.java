@@ -81,13 +81,14 @@ class AddNodeDialogIT {
     @Test
     void promptsForMissingSecretsInDialog() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
-        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
-        adapters.saved.add(UiSamples.draft()
-                .withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", ""))
-                .withPlatform(ClusterDraft.Platform.empty()
-                        .withGit(
-                                new ClusterDraft.Git("https", "https://git.example.com/ann/home.git", "", "", "git"))));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14");
+        adapters.store.add(
+                new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()),
+                UiSamples.draft()
+                        .withSsh(new ClusterDraft.Ssh("admin", "", "", "", "password", ""))
+                        .withPlatform(ClusterDraft.Platform.empty()
+                                .withGit(new ClusterDraft.Git(
+                                        "https", "https://git.example.com/ann/home.git", "", "", "git"))));
         Problem missing =
                 Problem.blocking(ProblemCode.SUDO_PASSWORD_MISSING, Map.of("host", "192.168.1.11", "user", "admin"));
         adapters.accessProblem = Optional.of(missing);
@@ -134,9 +135,9 @@ class AddNodeDialogIT {
     @ValueSource(booleans = {true, false})
     void removesNodeFromPlanWhenRefusedRunIsAbandoned(boolean refused) {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14"));
-        adapters.listed.add(new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()));
-        adapters.saved.add(
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13", "192.168.1.14");
+        adapters.store.add(
+                new StoredCluster("home", UiSamples.NOW, Optional.of(UiSamples.NOW), 3, Optional.empty()),
                 UiSamples.draft().withPlatform(ClusterDraft.Platform.empty().withScope("control-plane")));
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(
@@ -154,10 +155,11 @@ class AddNodeDialogIT {
         assertEquals(
                 PageId.RUN,
                 Fx.get(() -> window.session.wizard().currentProperty().get()));
-        assertEquals(4, Fx.get(() -> adapters.saved.getLast().nodes().size()), "it can be tried again");
+        assertEquals(4, Fx.get(() -> adapters.store.saved.getLast().nodes().size()), "it can be tried again");
         Fx.run(() -> window.session.wizard().navigateTo(PageId.CLUSTER));
         assertEquals(
-                refused ? 3 : 4, Fx.get(() -> adapters.saved.getLast().nodes().size()));
+                refused ? 3 : 4,
+                Fx.get(() -> adapters.store.saved.getLast().nodes().size()));
         assertEquals(
                 refused ? 3 : 4,
                 Fx.get(() -> window.session.draft().get().nodes().size()));
@@ -205,7 +207,7 @@ class AddNodeDialogIT {
                     Screenshots.WIDTH,
                     Screenshots.HEIGHT);
             Scene scene = stage.getScene();
-            model.draft().get().nodes().forEach(node -> adapters.hosts.pinned.add(node.host()));
+            model.draft().get().nodes().forEach(node -> adapters.hosts.trust(node.host()));
             background.clear();
             Button next = (Button) scene.lookup("#growth-next");
             next.requestFocus();
@@ -249,7 +251,7 @@ class AddNodeDialogIT {
             Scene scene = new Scene(AddNodeDialog.open(model, new FakeDesktopIntegration(), () -> {}));
             Theme.LIGHT.applyTo(scene);
             scene.getRoot().applyCss();
-            model.draft().get().nodes().forEach(node -> adapters.hosts.pinned.add(node.host()));
+            model.draft().get().nodes().forEach(node -> adapters.hosts.trust(node.host()));
             adapters.preflight = spec -> new Report(UiSamples.NOW, List.of(lowMemory));
             model.next();
             scene.getRoot().applyCss();

@@ -46,7 +46,7 @@ class MissingSecretFieldsTest {
     private final List<PreparedPlan> started = new ArrayList<>();
 
     MissingSecretFieldsTest() {
-        model.draft().get().nodes().forEach(node -> adapters.hosts.pinned.add(node.host()));
+        model.draft().get().nodes().forEach(node -> adapters.hosts.trust(node.host()));
         model.onStart(started::add);
     }
 
@@ -73,11 +73,13 @@ class MissingSecretFieldsTest {
                         .map(node -> new Finding(
                                 "ssh",
                                 node.name(),
-                                adapters.secrets.containsKey(SecretRef.sudoPassword(node.name()))
+                                adapters.secrets.snapshot().containsKey(SecretRef.sudoPassword(node.name()))
                                         ? Status.OK
                                         : Status.BLOCKING,
                                 "",
-                                adapters.secrets.containsKey(SecretRef.sudoPassword(node.name())) ? null : SUDO))
+                                adapters.secrets.snapshot().containsKey(SecretRef.sudoPassword(node.name()))
+                                        ? null
+                                        : SUDO))
                         .toList());
         model.nodes().field("nodes.ssh.sudo-password").textProperty().set("of node4 alone");
         model.next();
@@ -102,8 +104,8 @@ class MissingSecretFieldsTest {
         type("of all");
         model.next();
         assertEquals(List.of(), model.nodes().preflight().unresolvedFindings());
-        assertEquals(Secret.of("of all"), adapters.secrets.get(SecretRef.sudoPassword("node1")));
-        assertEquals(Secret.of("of node4 alone"), adapters.secrets.get(SecretRef.sudoPassword("node4")));
+        assertEquals(Secret.of("of all"), adapters.secrets.snapshot().get(SecretRef.sudoPassword("node1")));
+        assertEquals(Secret.of("of node4 alone"), adapters.secrets.snapshot().get(SecretRef.sudoPassword("node4")));
         model.next();
         assertEquals(Step.REVIEW, model.stepProperty().getValue());
         model.cancel();

@@ -66,7 +66,7 @@ class ExistingClusterImportViewModelIT {
         assertTrue(model.busyProperty().getValue());
         hostKeyQuestion().answer().accept(true);
         assertTrue(hasResult());
-        assertEquals(List.of(), adapters.saved, "nothing is kept before somebody wants it");
+        assertEquals(List.of(), adapters.store.saved, "nothing is kept before somebody wants it");
         model.open();
         assertEquals(
                 List.of("node2", "node3"),
@@ -74,8 +74,9 @@ class ExistingClusterImportViewModelIT {
         hostKeyQuestion().answer().accept(true);
         assertEquals(List.of(new Imported(adapters.adoption.get().draft(), true)), imported);
         assertEquals(
-                List.of("home"), adapters.saved.stream().map(ClusterDraft::name).toList());
-        assertEquals(List.of("home"), adapters.built);
+                List.of("home"),
+                adapters.store.saved.stream().map(ClusterDraft::name).toList());
+        assertEquals(List.of("home"), adapters.store.built);
     }
 
     @Test
@@ -92,7 +93,7 @@ class ExistingClusterImportViewModelIT {
     @Test
     void keepsInputWhenKubeconfigIsUnusable() {
         adapters.adoption = Optional.of(UiSamples.adoption());
-        adapters.hosts.pinned.add("192.168.1.11");
+        adapters.hosts.trust("192.168.1.11");
         enterServer();
         model.loadKubeconfig(Path.of("kubeconfig"));
         assertEquals(
@@ -108,26 +109,26 @@ class ExistingClusterImportViewModelIT {
     @Test
     void transfersSecretsOnImportAndDiscardsThemOtherwise() {
         adapters.adoption = Optional.of(UiSamples.adoption());
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         enterServer();
         model.lookUp();
-        assertEquals(Optional.of(Secret.of("canary-password")), adapters.find(SecretRef.sshPassword("server")));
+        assertEquals(Optional.of(Secret.of("canary-password")), adapters.secrets.find(SecretRef.sshPassword("server")));
         NodesViewModel pages = new ViewModelFactory(adapters).nodes(context);
         model.arrival().onImported(plan -> model.transferSecrets(pages, plan.draft()));
         model.open();
         model.cancel();
-        assertEquals(Optional.of(Secret.of("canary-password")), adapters.find(SecretRef.sshPassword("node3")));
-        assertEquals(Optional.empty(), adapters.find(SecretRef.sshPassword("server")));
+        assertEquals(Optional.of(Secret.of("canary-password")), adapters.secrets.find(SecretRef.sshPassword("node3")));
+        assertEquals(Optional.empty(), adapters.secrets.find(SecretRef.sshPassword("server")));
         ExistingClusterImportViewModel other = new ViewModelFactory(adapters).clusterImport(context);
         other.nodes().field("ssh.password").textProperty().set("canary-other");
         other.cancel();
-        assertFalse(adapters.secrets.containsValue(Secret.of("canary-other")));
+        assertFalse(adapters.secrets.snapshot().containsValue(Secret.of("canary-other")));
     }
 
     @Test
     void importsIncompletePlanAsDraft() {
         adapters.adoption = Optional.of(UiSamples.incompleteAdoption());
-        adapters.hosts.pinned.add("192.168.1.11");
+        adapters.hosts.trust("192.168.1.11");
         enterServer();
         model.lookUp();
         List<ProblemCode> problemCodes = model.lookupProperty().getValue().value().orElseThrow().problems().stream()
@@ -136,14 +137,14 @@ class ExistingClusterImportViewModelIT {
         assertEquals(List.of(ProblemCode.FIELD_EMPTY), problemCodes);
         model.open();
         assertEquals(List.of(false), imported.stream().map(Imported::complete).toList());
-        assertEquals(List.of(), adapters.built);
+        assertEquals(List.of(), adapters.store.built);
     }
 
     /** The consequences of having no VIP are explained, but no input is required. */
     @Test
     void importsClusterWithoutVip() {
         adapters.adoption = Optional.of(UiSamples.adoptionWithoutVip());
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         enterServer();
         model.lookUp();
         ExistingClusterImportViewModel.Inspection result =
@@ -154,12 +155,12 @@ class ExistingClusterImportViewModelIT {
         assertTrue(result.spec().isPresent());
         model.open();
         assertEquals(List.of(true), imported.stream().map(Imported::complete).toList());
-        assertEquals(List.of("home"), adapters.built);
+        assertEquals(List.of("home"), adapters.store.built);
     }
 
     @Test
     void keepsInputAfterFailureAndBack() {
-        adapters.hosts.pinned.add("192.168.1.11");
+        adapters.hosts.trust("192.168.1.11");
         enterServer();
         model.lookUp();
         assertEquals(
@@ -179,10 +180,8 @@ class ExistingClusterImportViewModelIT {
 
     @Test
     void rejectsDuplicateNameBeforeInspecting() {
-        adapters.saved.add(UiSamples.draft());
-        adapters.listed.add(new dev.hearth.port.ClusterStore.StoredCluster(
-                "home", UiSamples.NOW, Optional.empty(), 3, Optional.empty()));
-        adapters.hosts.pinned.add("192.168.1.11");
+        adapters.store.add(UiSamples.draft());
+        adapters.hosts.trust("192.168.1.11");
         enterServer();
         model.lookUp();
         assertEquals(

@@ -57,8 +57,8 @@ class HostPickerViewModelTest {
 
     @Test
     void configuredHostKeepsAliasAndSshSettings() {
-        adapters.ssh.hosts.add(PI);
-        adapters.ssh.hosts.add(new SshHost("router", "192.168.1.1", "", "", "", "", false));
+        adapters.ssh.addHost(PI);
+        adapters.ssh.addHost(new SshHost("router", "192.168.1.1", "", "", "", "", false));
         draft.set(UiSamples.draft());
         picker.open("");
         assertTrue(picker.selectedProperty().get().isEmpty(), "the user says which");
@@ -77,7 +77,8 @@ class HostPickerViewModelTest {
     void configuredHostUsesOpenSshDefaultsForUnsetValues() {
         SshHost far = new SshHost("far", "10.0.0.21", "pi", "2222", "~/.ssh/far", "gate@10.0.0.1", false);
         SshHost near = new SshHost("near", "192.168.1.22", "pi", "", "", "", false);
-        adapters.ssh.hosts.addAll(List.of(far, near));
+        adapters.ssh.addHost(far);
+        adapters.ssh.addHost(near);
         for (SshHost host : List.of(far, near)) {
             picker.open("");
             picker.setSelected(host, true);

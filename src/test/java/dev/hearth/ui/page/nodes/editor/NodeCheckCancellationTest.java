@@ -44,7 +44,7 @@ class NodeCheckCancellationTest {
 
     @BeforeEach
     void open() {
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         draft.set(UiSamples.draft());
         nodes.select(0);
     }

@@ -53,7 +53,7 @@ class NodesViewModelIT {
 
     @BeforeEach
     void open() {
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", ADDRESS, "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", ADDRESS, "192.168.1.13");
         draft.set(UiSamples.draft().withSsh(new Ssh("admin", "", "", "", "password", "")));
         nodes.onEnter();
         nodes.select(1);
@@ -108,14 +108,14 @@ class NodesViewModelIT {
 
     @Test
     void undoDoesNotRestoreNodeRemovedFromCluster() throws Exception {
-        Autosave autosave = new Autosave(adapters, draft, Runnable::run, (wait, task) -> () -> {}, problem -> {});
+        Autosave autosave = new Autosave(adapters.store, draft, Runnable::run, (wait, task) -> () -> {}, problem -> {});
         autosave.open(draft.get(), Optional.of(draft.get()));
-        adapters.save(draft.get());
+        adapters.store.save(draft.get());
         nodes.select(2);
         nodes.setOverriding(true);
         nodes.field("nodes.ssh.sudo-password").textProperty().set("raspberry");
         nodes.select(1);
-        adapters.save(draft.get().withoutNode("node1"));
+        adapters.store.save(draft.get().withoutNode("node1"));
         assertTrue(draft.syncWithStore());
         ClusterDraft reloaded = draft.get();
         nodes.history().undo();
@@ -171,7 +171,7 @@ class NodesViewModelIT {
         nodes.setOverriding(false);
         assertEquals(Ssh.empty(), draft.get().nodes().get(1).ssh());
         nodes.testConnection();
-        assertFalse(adapters.secrets.containsValue(Secret.of("canary-own")));
+        assertFalse(adapters.secrets.snapshot().containsValue(Secret.of("canary-own")));
         nodes.setOverriding(true);
         assertEquals("pi", draft.get().nodes().get(1).ssh().user());
         assertEquals(
@@ -188,17 +188,17 @@ class NodesViewModelIT {
         nodes.setOverriding(true);
         nodes.field("nodes.ssh.sudo-password").textProperty().set("canary-two");
         nodes.onLeave();
-        assertEquals(Secret.of("canary-all"), adapters.secrets.get(SecretRef.sudoPassword("node1")));
-        assertEquals(Secret.of("canary-two"), adapters.secrets.get(SecretRef.sudoPassword("node2")));
+        assertEquals(Secret.of("canary-all"), adapters.secrets.snapshot().get(SecretRef.sudoPassword("node1")));
+        assertEquals(Secret.of("canary-two"), adapters.secrets.snapshot().get(SecretRef.sudoPassword("node2")));
         assertFalse(draft.get().toString().contains("canary"));
         nodes.select(0);
         nodes.remove();
         nodes.onLeave();
-        assertEquals(Optional.empty(), adapters.find(SecretRef.sudoPassword("node1")));
-        assertEquals(Secret.of("canary-two"), adapters.secrets.get(SecretRef.sudoPassword("node2")));
+        assertEquals(Optional.empty(), adapters.secrets.find(SecretRef.sudoPassword("node1")));
+        assertEquals(Secret.of("canary-two"), adapters.secrets.snapshot().get(SecretRef.sudoPassword("node2")));
         nodes.field("ssh.sudo-password").textProperty().set("");
         nodes.onLeave();
-        assertEquals(Optional.empty(), adapters.find(SecretRef.sudoPassword("node3")));
+        assertEquals(Optional.empty(), adapters.secrets.find(SecretRef.sudoPassword("node3")));
     }
 
     @Test
@@ -209,7 +209,7 @@ class NodesViewModelIT {
         draft.set(UiSamples.draft().withName("other"));
         nodes.onEnter();
         nodes.testConnection();
-        assertEquals(Map.of(), adapters.secrets);
+        assertEquals(Map.of(), adapters.secrets.snapshot());
         assertEquals("", nodes.field("ssh.sudo-password").textProperty().get());
     }
 
@@ -264,8 +264,7 @@ class NodesViewModelIT {
 
     @Test
     void connectsAfterChangedHostKeyIsConfirmed() {
-        adapters.hosts.pinned.add(ADDRESS);
-        adapters.hosts.changed.add(ADDRESS);
+        adapters.hosts.changeKey(ADDRESS);
         nodes.testConnection();
         nodes.hostKeyCheck().promptProperty().get().orElseThrow().answer().accept(false);
         assertEquals(
@@ -289,7 +288,7 @@ class NodesViewModelIT {
                 List.of("10.0.0.1"),
                 question.keys().stream().map(key -> key.access().host()).toList());
         question.answer().accept(true);
-        assertTrue(adapters.hosts.pinned.contains("10.0.0.1"));
+        assertTrue(adapters.hosts.pinned().contains("10.0.0.1"));
         assertEquals(
                 NodeConnectionStatus.State.CONNECTED,
                 nodes.connections().statusOf(draft.get().nodes().get(1)).state());

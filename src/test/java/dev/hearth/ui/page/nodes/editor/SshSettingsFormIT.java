@@ -28,7 +28,7 @@ class SshSettingsFormIT {
     void focusesSudoChoiceWhenPasswordlessSudoNeedsPassword() {
         FakeAdapters adapters = new FakeAdapters();
         List.of("192.168.1.11", "192.168.1.12", "192.168.1.13").forEach(host -> {
-            adapters.hosts.pinned.add(host);
+            adapters.hosts.trust(host);
             adapters.hosts.problems.put(
                     host,
                     Problem.blocking(

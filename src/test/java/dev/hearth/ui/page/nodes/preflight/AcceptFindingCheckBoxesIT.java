@@ -118,7 +118,7 @@ class AcceptFindingCheckBoxesIT {
 
     private static FakeAdapters createAdapters() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         List<Finding> findings = new ArrayList<>();
         for (String node : List.of("node1", "node2", "node3")) {
             findings.add(new Finding("ssh", node, Status.OK, "", null));

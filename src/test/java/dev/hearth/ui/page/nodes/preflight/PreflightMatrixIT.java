@@ -41,7 +41,7 @@ class PreflightMatrixIT {
     @Test
     void fitsFiveNodesInSmallestWindow() {
         FakeAdapters adapters = new FakeAdapters();
-        NODES.forEach(node -> adapters.hosts.pinned.add(host(node)));
+        NODES.forEach(node -> adapters.hosts.trust(host(node)));
         adapters.preflight = spec -> report();
         SessionFixture window = Fx.get(() -> SessionFixture.create(adapters).withTheme(Theme.LIGHT));
         Stage stage = Fx.get(() ->

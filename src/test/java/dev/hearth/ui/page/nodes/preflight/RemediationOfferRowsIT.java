@@ -139,7 +139,7 @@ class RemediationOfferRowsIT {
 
     private static FakeAdapters createAdapters() {
         FakeAdapters adapters = new FakeAdapters();
-        adapters.hosts.pinned.addAll(List.of("192.168.1.11", "192.168.1.12", "192.168.1.13"));
+        adapters.hosts.trust("192.168.1.11", "192.168.1.12", "192.168.1.13");
         List<RemediationOffer> offers = List.of(new RemediationOffer(Remediation.OLD_VIP, "node2", List.of(LINE)));
         List<Finding> findings = new ArrayList<>();
         for (String node : List.of("node1", "node2", "node3")) {
