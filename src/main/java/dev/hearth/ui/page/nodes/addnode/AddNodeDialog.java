@@ -149,7 +149,7 @@ public final class AddNodeDialog {
     private void updateNextButton() {
         boolean reviewing = model.stepProperty().getValue() == Step.REVIEW;
         boolean needsRecheck = reviewing && model.missingSecrets().wasEdited();
-        next.setText(texts.get(needsRecheck ? "look.again" : reviewing ? "growth.go" : "growth.next"));
+        next.setText(texts.get(needsRecheck ? "growth.again" : reviewing ? "growth.go" : "growth.next"));
         Buttons.withHelp(next, texts.get(reviewing && !needsRecheck ? "help.growth-go" : "help.growth-next"));
         next.setGraphic((needsRecheck ? Icon.RETRY : reviewing ? Icon.RUN : Icon.NEXT).create());
         boolean focused = next.isFocused();
