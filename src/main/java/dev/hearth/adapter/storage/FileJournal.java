@@ -9,16 +9,16 @@ import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.support.AtomicFile;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,18 +32,30 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A crash or a full disk can leave an unterminated last line. It is skipped when reading and removed when the file
  * is opened for writing.
+ *
+ * <p>A process loses its POSIX lock on a file when it closes <em>any</em> descriptor of that file. While a journal is
+ * open, this process therefore reads it through a descriptor that stays open, and must not open it in any other way.
  */
 public final class FileJournal implements Journal, AutoCloseable {
     /** Locks a byte beyond any content, so that the file stays readable on Windows, where locks also block readers. */
     private static final long LOCK_POSITION = Long.MAX_VALUE - 1;
 
+    /**
+     * The journals that this process has open, by real path. Its monitor guards opening and closing any journal file.
+     */
+    private static final Map<Path, FileJournal> OPEN_JOURNALS = new HashMap<>();
+
     private final Path file;
     private final FileChannel channel;
+    /** Not a channel, because interrupting a thread that reads from a channel closes it. */
+    private final RandomAccessFile reader;
+
     private final EventJson json = new EventJson();
 
-    private FileJournal(Path file, FileChannel channel) {
+    private FileJournal(Path file, FileChannel channel, RandomAccessFile reader) {
         this.file = file;
         this.channel = channel;
+        this.reader = reader;
     }
 
     /**
@@ -65,20 +77,27 @@ public final class FileJournal implements Journal, AutoCloseable {
      * @throws ProblemException JOURNAL_BUSY if another run has it open, or JOURNAL_UNWRITABLE
      */
     public static FileJournal open(Path file) throws ProblemException {
-        FileChannel channel = null;
-        try {
-            channel = openChannel(file);
-            if (!tryLock(channel)) {
-                channel.close();
-                throw Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", file.toString()))
-                        .asException();
+        synchronized (OPEN_JOURNALS) {
+            FileChannel channel = null;
+            try {
+                if (Files.exists(file) && OPEN_JOURNALS.containsKey(file.toRealPath())) {
+                    throw busy(file);
+                }
+                channel = openChannel(file);
+                if (channel.tryLock(LOCK_POSITION, 1, false) == null) {
+                    channel.close();
+                    throw busy(file);
+                }
+                long end = endOfLastLine(channel);
+                channel.truncate(end).position(end);
+                Path realPath = file.toRealPath();
+                FileJournal journal = new FileJournal(file, channel, new RandomAccessFile(realPath.toFile(), "r"));
+                OPEN_JOURNALS.put(realPath, journal);
+                return journal;
+            } catch (IOException e) {
+                closeQuietly(channel);
+                throw unwritable(file, e);
             }
-            long end = endOfLastLine(channel);
-            channel.truncate(end).position(end);
-            return new FileJournal(file, channel);
-        } catch (IOException e) {
-            closeQuietly(channel);
-            throw unwritable(file, e);
         }
     }
 
@@ -105,7 +124,7 @@ public final class FileJournal implements Journal, AutoCloseable {
         }
         try {
             // Decode leniently, so that a corrupt byte invalidates only its line.
-            return readContents(new String(Files.readAllBytes(file), StandardCharsets.UTF_8), lineFilter);
+            return readContents(new String(readBytes(file), StandardCharsets.UTF_8), lineFilter);
         } catch (IOException e) {
             throw new ProblemException(
                     Problem.blocking(ProblemCode.JOURNAL_UNREADABLE, Map.of("path", file.toString()))
@@ -129,6 +148,19 @@ public final class FileJournal implements Journal, AutoCloseable {
             }
         }
         return new JournalContents(entries, unreadableLines, offset < text.length());
+    }
+
+    private static byte[] readBytes(Path file) throws IOException {
+        synchronized (OPEN_JOURNALS) {
+            FileJournal open = OPEN_JOURNALS.get(file.toRealPath());
+            if (open == null) {
+                return Files.readAllBytes(file);
+            }
+            byte[] bytes = new byte[Math.toIntExact(open.reader.length())];
+            open.reader.seek(0);
+            open.reader.readFully(bytes);
+            return bytes;
+        }
     }
 
     @Override
@@ -184,10 +216,13 @@ public final class FileJournal implements Journal, AutoCloseable {
     /** Releases the journal for the next run. */
     @Override
     public void close() throws ProblemException {
-        try {
-            channel.close();
-        } catch (IOException e) {
-            throw unwritable(file, e);
+        synchronized (OPEN_JOURNALS) {
+            OPEN_JOURNALS.values().remove(this);
+            try (reader) {
+                channel.close();
+            } catch (IOException e) {
+                throw unwritable(file, e);
+            }
         }
     }
 
@@ -195,7 +230,7 @@ public final class FileJournal implements Journal, AutoCloseable {
         Path absolute = file.toAbsolutePath();
         Path folder = absolute.getParent();
         if (folder == null) {
-            throw new IOException(file + " is no file");
+            throw new IOException(file + " is not a file");
         }
         AtomicFile.createPrivateDirectories(folder);
         Set<StandardOpenOption> options =
@@ -208,15 +243,6 @@ public final class FileJournal implements Journal, AutoCloseable {
             AtomicFile.syncDirectory(folder);
         }
         return channel;
-    }
-
-    private static boolean tryLock(FileChannel channel) throws IOException {
-        try {
-            FileLock lock = channel.tryLock(LOCK_POSITION, 1, false);
-            return lock != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
-        }
     }
 
     private static long endOfLastLine(FileChannel channel) throws IOException {
@@ -241,6 +267,11 @@ public final class FileJournal implements Journal, AutoCloseable {
         } catch (IOException e) {
             // Report the original failure instead.
         }
+    }
+
+    private static ProblemException busy(Path file) {
+        return Problem.blocking(ProblemCode.JOURNAL_BUSY, Map.of("path", file.toString()))
+                .asException();
     }
 
     private static ProblemException unwritable(Path file, IOException cause) {

@@ -129,6 +129,64 @@ class FileJournalIT {
     }
 
     @Test
+    void staysLockedAgainstOtherProcessesAfterReadsAndRefusedOpen() throws Exception {
+        try (FileJournal journal = FileJournal.open(file)) {
+            journal.append(entries);
+            assertEquals(entries, journal.read());
+            assertEquals(
+                    entries,
+                    FileJournal.readContents(folder.resolve("clusters/./home/journal.jsonl"))
+                            .entries());
+            assertThrows(ProblemException.class, () -> FileJournal.open(file));
+            assertEquals("JOURNAL_BUSY", openInOtherProcess());
+        }
+        assertEquals("opened", openInOtherProcess());
+    }
+
+    @Test
+    void staysOpenAfterInterruptedThreadReadsIt() throws Exception {
+        try (FileJournal journal = FileJournal.open(file)) {
+            journal.append(entries.subList(0, 1));
+            Thread.currentThread().interrupt();
+            try {
+                assertEquals(entries.subList(0, 1), journal.read());
+            } finally {
+                assertTrue(Thread.interrupted());
+            }
+            journal.append(entries.subList(1, 2));
+            assertEquals(entries.subList(0, 2), journal.read());
+        }
+    }
+
+    private String openInOtherProcess() throws Exception {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        OtherProcess.class.getName(),
+                        file.toString())
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor());
+        return output;
+    }
+
+    /** Tries to open the journal that its argument names, and prints the outcome. */
+    static final class OtherProcess {
+        private OtherProcess() {}
+
+        public static void main(String[] args) {
+            try {
+                FileJournal.open(Path.of(args[0])).close();
+                System.out.print("opened");
+            } catch (ProblemException e) {
+                System.out.print(e.problem().code().name());
+            }
+        }
+    }
+
+    @Test
     void reportsInaccessibleFile() throws IOException {
         Files.createDirectories(file);
         assertEquals(
