@@ -114,8 +114,9 @@ public final class KubernetesManifest {
         return ref.hashCode();
     }
 
+    /** Omits the content, which may be the data of a Secret. */
     @Override
     public String toString() {
-        return "Manifest[ref=" + ref + ", yaml=" + yaml() + "]";
+        return "KubernetesManifest[" + ref + "]";
     }
 }

@@ -137,6 +137,12 @@ public record LiveObject(ObjectRef ref, Map<String, Object> content) {
         return new RolloutStatus((int) desired, observed ? (int) updated : 0, (int) ready);
     }
 
+    /** Omits the content, which may be the data of a Secret. */
+    @Override
+    public String toString() {
+        return "LiveObject[" + ref + "]";
+    }
+
     private Optional<Object> value(String... path) {
         @Nullable Object current = content;
         for (String key : path) {

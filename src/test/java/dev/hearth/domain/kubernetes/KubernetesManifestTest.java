@@ -95,4 +95,11 @@ class KubernetesManifestTest {
                         .distinct()
                         .count());
     }
+
+    @Test
+    void toStringOmitsSecretData() {
+        KubernetesManifest secret = new KubernetesManifest(
+                new ObjectRef("v1", "Secret", "home", "token"), "stringData:\n  token: canary\n");
+        assertEquals("KubernetesManifest[Secret home/token]", secret.toString());
+    }
 }

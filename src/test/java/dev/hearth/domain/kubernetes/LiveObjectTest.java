@@ -46,6 +46,13 @@ class LiveObjectTest {
                                             Map.of("type", "Ready")))));
 
     @Test
+    void toStringOmitsSecretData() {
+        LiveObject secret = new LiveObject(
+                new ObjectRef("v1", "Secret", "home", "token"), Map.of("data", Map.of("token", "Y2FuYXJ5")));
+        assertEquals("LiveObject[Secret home/token]", secret.toString());
+    }
+
+    @Test
     void readsValuesByPath() {
         assertEquals(Optional.of("42"), OBJECT.text("metadata", "uid"));
         assertEquals(Optional.of("true"), OBJECT.text("spec", "ready"));
