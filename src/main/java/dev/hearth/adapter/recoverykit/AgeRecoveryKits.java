@@ -3,6 +3,7 @@ package dev.hearth.adapter.recoverykit;
 
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -20,10 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +38,9 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
     /** The version line of the age format, followed by the start of a passphrase stanza. */
     private static final String HEADER_PREFIX = "age-encryption.org/v1\n-> scrypt ";
 
-    private static final int MAX_ENTRY_BYTES = 16 << 20;
+    /** Limits the memory that one decompressed file can take. The files in a kit have a few kilobytes. */
+    static final int MAX_ENTRY_BYTES = 16 << 20;
+
     private final Path home;
     private final int workFactor;
     private final ScryptKeyCache keyCache = new ScryptKeyCache(ScryptRecipient::deriveKey);
@@ -70,9 +70,8 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
             return Optional.empty();
         }
         try {
-            return Optional.of(HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(expandHome(file)))));
-        } catch (IOException | NoSuchAlgorithmException e) {
+            return Optional.of(Sha256.hexOf(Files.readAllBytes(expandHome(file))));
+        } catch (IOException e) {
             throw unreadable(file, e);
         }
     }
@@ -91,7 +90,7 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
                     // The standard ZIP timestamp has no time zone.
                     entry.setLastModifiedTime(FileTime.fromMillis(System.currentTimeMillis()));
                     zip.putNextEntry(entry);
-                    zip.write(each.getValue().reveal());
+                    zip.write(checkSize(entry, each.getValue().reveal()));
                     zip.closeEntry();
                 }
             }
@@ -123,13 +122,13 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
             Map<String, Secret> files = new TreeMap<>();
             Instant createdAt = Instant.EPOCH;
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                files.put(entry.getName(), Secret.of(zip.readNBytes(MAX_ENTRY_BYTES)));
+                files.put(entry.getName(), Secret.of(checkSize(entry, zip.readNBytes(MAX_ENTRY_BYTES + 1))));
                 createdAt = entry.getLastModifiedTime() == null
                         ? createdAt
                         : entry.getLastModifiedTime().toInstant();
             }
             if (files.isEmpty()) {
-                throw new IOException("nothing in it");
+                throw new IOException("the archive is empty");
             }
             return Optional.of(new Contents(files, createdAt));
         } catch (ScryptRecipient.WrongPassphraseException e) {
@@ -143,6 +142,13 @@ public final class AgeRecoveryKits implements RecoveryKitStore {
                             e)
                     : unreadable(file, e);
         }
+    }
+
+    private static byte[] checkSize(ZipEntry entry, byte[] content) throws IOException {
+        if (content.length > MAX_ENTRY_BYTES) {
+            throw new IOException(entry.getName() + " is larger than " + (MAX_ENTRY_BYTES >> 20) + " MiB");
+        }
+        return content;
     }
 
     /** Returns whether the file starts like a recovery kit, even if it is truncated within the header. */

@@ -22,7 +22,12 @@ import javax.crypto.AEADBadTagException;
 
 /**
  * Implements age's scrypt recipient type (age-encryption.org/v1, "The scrypt recipient type"), which wraps the file key
- * with a key derived from the passphrase.
+ * with a key derived from the passphrase. The scrypt function comes from password4j, and the cipher from jagged.
+ *
+ * <p>jagged's {@code jagged-scrypt} module could replace this class, but version 1.0.0 of it could not be resolved for
+ * Hearth's build, so it is untested with Hearth. A replacement needs two additions. It must tell a wrong passphrase
+ * from a malformed stanza, for which that module throws the same exception type. It must also cache the result of the
+ * key derivation ({@link ScryptKeyCache}), which that module does not expose.
  */
 final class ScryptRecipient implements RecipientStanzaWriter, RecipientStanzaReader {
     private static final String TYPE = "scrypt";
@@ -80,12 +85,12 @@ final class ScryptRecipient implements RecipientStanzaWriter, RecipientStanzaRea
         if (iterator.hasNext()
                 || !stanza.getType().equals(TYPE)
                 || stanza.getArguments().size() != 2) {
-            throw new GeneralSecurityException("not one passphrase alone");
+            throw new GeneralSecurityException("expected exactly one scrypt stanza with two arguments");
         }
         byte[] salt = parseSalt(stanza.getArguments().getFirst());
         int fileWorkFactor = parseWorkFactor(stanza.getArguments().getLast());
         if (stanza.getBody().length != KEY_BYTES) {
-            throw new GeneralSecurityException("a wrapped key of " + stanza.getBody().length + " bytes");
+            throw new GeneralSecurityException("invalid wrapped key length: " + stanza.getBody().length);
         }
         try {
             return new FileKeyDecryptorFactory()
@@ -103,14 +108,14 @@ final class ScryptRecipient implements RecipientStanzaWriter, RecipientStanzaRea
                 return salt;
             }
         } catch (IllegalArgumentException e) {
-            throw new GeneralSecurityException("the salt is no base64", e);
+            throw new GeneralSecurityException("the salt is not valid Base64", e);
         }
-        throw new GeneralSecurityException("a salt of another length");
+        throw new GeneralSecurityException("invalid salt length");
     }
 
     private static int parseWorkFactor(String text) throws GeneralSecurityException {
         if (!text.matches("[1-9][0-9]?") || Integer.parseInt(text) > MAX_WORK_FACTOR) {
-            throw new GeneralSecurityException("the work factor is not 1 to " + MAX_WORK_FACTOR);
+            throw new GeneralSecurityException("the work factor must be between 1 and " + MAX_WORK_FACTOR);
         }
         return Integer.parseInt(text);
     }

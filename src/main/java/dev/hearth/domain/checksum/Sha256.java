@@ -14,7 +14,12 @@ public final class Sha256 {
 
     /** Returns the checksum of the UTF-8 encoding of the text. */
     public static String hexOf(String text) {
-        return HexFormat.of().formatHex(newDigest().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return hexOf(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns the checksum of the bytes, as {@code sha256sum} prints it. */
+    public static String hexOf(byte[] bytes) {
+        return HexFormat.of().formatHex(newDigest().digest(bytes));
     }
 
     /**

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
+import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.secret.Secret;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +138,42 @@ class AgeRecoveryKitsIT {
                     assertThrows(ProblemException.class, () -> kits.readFiles(file, PASSPHRASE), text);
             assertEquals(ProblemCode.KIT_UNREADABLE, thrown.problem().code(), text);
         }
+    }
+
+    @Test
+    void readsEntryOfMaximumSizeCompletely() throws Exception {
+        AgeRecoveryKits kits = new AgeRecoveryKits(folder, 10);
+        Path file = folder.resolve("kit.age");
+        Map<String, Secret> files = Map.of("large", Secret.of(new byte[AgeRecoveryKits.MAX_ENTRY_BYTES]));
+        kits.write(file, PASSPHRASE, files);
+        assertEquals(Optional.of(files), kits.readFiles(file, PASSPHRASE));
+    }
+
+    @Test
+    void rejectsOversizedEntryInsteadOfTruncatingIt() throws Exception {
+        Path file = folder.resolve("kit.age");
+        try (WritableByteChannel age = new StandardEncryptingChannelFactory()
+                        .newEncryptingChannel(
+                                Channels.newChannel(Files.newOutputStream(file)),
+                                List.of(new ScryptRecipient(PASSPHRASE, 10, ScryptRecipient::deriveKey)));
+                ZipOutputStream zip = new ZipOutputStream(Channels.newOutputStream(age))) {
+            zip.putNextEntry(new ZipEntry("large"));
+            zip.write(new byte[AgeRecoveryKits.MAX_ENTRY_BYTES + 1]);
+        }
+        ProblemException thrown =
+                assertThrows(ProblemException.class, () -> new AgeRecoveryKits(folder).readFiles(file, PASSPHRASE));
+        assertEquals(ProblemCode.KIT_DAMAGED, thrown.problem().code());
+        assertTrue(stackTraceOf(thrown).contains("large is larger than 16 MiB"));
+    }
+
+    @Test
+    void refusesToWriteEntryThatItCouldNotRead() throws Exception {
+        Map<String, Secret> files = Map.of("large", Secret.of(new byte[AgeRecoveryKits.MAX_ENTRY_BYTES + 1]));
+        ProblemException thrown = assertThrows(
+                ProblemException.class,
+                () -> new AgeRecoveryKits(folder, 10).write(folder.resolve("kit.age"), PASSPHRASE, files));
+        assertEquals(ProblemCode.KIT_UNWRITABLE, thrown.problem().code());
+        assertEquals(List.of(), listFolder());
     }
 
     /** Uses age's official test vectors, each of which states its expected outcome. */
