@@ -70,6 +70,7 @@ class ArchitectureTest {
             .resideInAnyPackage(
                     "dev.hearth.engine.plan..",
                     "dev.hearth.engine.state..",
+                    "dev.hearth.domain.checksum..",
                     "dev.hearth.domain.problem..",
                     "dev.hearth.domain.message..",
                     "java.lang..",
@@ -172,7 +173,9 @@ class ArchitectureTest {
             .onlyDependOnClassesThat()
             .resideInAnyPackage(
                     "dev.hearth.sealing..",
+                    "dev.hearth.domain.checksum..",
                     "dev.hearth.domain.secret..",
+                    "dev.hearth.support.der..",
                     "java.lang..",
                     "java.util",
                     "java.util.function..",

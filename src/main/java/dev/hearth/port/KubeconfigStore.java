@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.port;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
@@ -8,10 +9,7 @@ import dev.hearth.domain.secret.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 
@@ -92,17 +90,9 @@ public interface KubeconfigStore {
                             .decode(line.substring(line.indexOf(':') + 1)
                                     .replace("\"", "")
                                     .strip()))
-                    .map(certificate -> HexFormat.of().formatHex(sha256(certificate)));
+                    .map(Sha256::hexOf);
         } catch (ProblemException | IllegalArgumentException e) {
             return Optional.empty();
-        }
-    }
-
-    private static byte[] sha256(byte[] certificate) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(certificate);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
         }
     }
 

@@ -2,6 +2,7 @@
 package dev.hearth.sealing;
 
 import dev.hearth.domain.secret.Secret;
+import dev.hearth.support.der.DerEncoder;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -29,7 +30,7 @@ public final class SealingKey {
     private static final Duration BACKDATING = Duration.ofHours(1);
 
     private static final byte[] RSA_ALGORITHM_ID =
-            DerEncoder.sequence(DerEncoder.oid(1, 2, 840, 113549, 1, 1, 1), DerEncoder.NULL);
+            DerEncoder.sequence(DerEncoder.oid(1, 2, 840, 113549, 1, 1, 1), DerEncoder.nullValue());
 
     private final SealingCertificate certificate;
     private final RSAPrivateKey key;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.sealing;
 
+import dev.hearth.support.der.DerEncoder;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -23,7 +24,7 @@ final class SelfSignedCertificate {
     private static final DateTimeFormatter UTC_TIME =
             DateTimeFormatter.ofPattern("yyMMddHHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final byte[] SHA256_RSA =
-            DerEncoder.sequence(DerEncoder.oid(1, 2, 840, 113549, 1, 1, 11), DerEncoder.NULL);
+            DerEncoder.sequence(DerEncoder.oid(1, 2, 840, 113549, 1, 1, 11), DerEncoder.nullValue());
 
     private SelfSignedCertificate() {}
 
@@ -45,12 +46,12 @@ final class SelfSignedCertificate {
                                 // Key usage encipherOnly and the CA flag, as in upstream's certificates.
                                 DerEncoder.sequence(
                                         DerEncoder.oid(2, 5, 29, 15),
-                                        DerEncoder.TRUE,
+                                        DerEncoder.booleanTrue(),
                                         DerEncoder.octetString(DerEncoder.bitString(0, new byte[] {0x01}))),
                                 DerEncoder.sequence(
                                         DerEncoder.oid(2, 5, 29, 19),
-                                        DerEncoder.TRUE,
-                                        DerEncoder.octetString(DerEncoder.sequence(DerEncoder.TRUE))))));
+                                        DerEncoder.booleanTrue(),
+                                        DerEncoder.octetString(DerEncoder.sequence(DerEncoder.booleanTrue()))))));
         Signature signature = Signature.getInstance("SHA256withRSA");
         signature.initSign(keys.getPrivate());
         signature.update(body);

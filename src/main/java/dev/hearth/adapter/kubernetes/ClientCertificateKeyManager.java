@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.kubernetes;
 
+import dev.hearth.support.der.DerEncoder;
+import dev.hearth.support.der.DerReader;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -30,8 +32,6 @@ final class ClientCertificateKeyManager extends X509ExtendedKeyManager {
     private static final String ALIAS = "client";
     private static final Pattern PEM = Pattern.compile("-----BEGIN ((?:[A-Z]+ )?)PRIVATE KEY-----([^-]+)-----END");
     private static final int SEQUENCE = 0x30;
-    private static final int OCTET_STRING = 0x04;
-    private static final byte[] VERSION = {0x02, 0x01, 0x00};
 
     private final PrivateKey key;
     private final X509Certificate[] chain;
@@ -63,38 +63,8 @@ final class ClientCertificateKeyManager extends X509ExtendedKeyManager {
      * 5208), so it is copied from the public key (RFC 5280, 4.1.2.7).
      */
     private static byte[] toPkcs8(byte[] key, byte[] publicKey) {
-        int algorithmOffset = contentOffset(publicKey, 0);
-        int end = contentOffset(publicKey, algorithmOffset) + contentLength(publicKey, algorithmOffset);
-        return encodeDer(
-                SEQUENCE, VERSION, Arrays.copyOfRange(publicKey, algorithmOffset, end), encodeDer(OCTET_STRING, key));
-    }
-
-    /** Returns the offset at which the content of a DER value starts. */
-    private static int contentOffset(byte[] der, int offset) {
-        return offset + 2 + (der[offset + 1] < 0 ? der[offset + 1] & 0x7f : 0);
-    }
-
-    private static int contentLength(byte[] der, int offset) {
-        int length = der[offset + 1] < 0 ? 0 : der[offset + 1];
-        for (int i = offset + 2; i < contentOffset(der, offset); i++) {
-            length = (length << 8) | (der[i] & 0xff);
-        }
-        return length;
-    }
-
-    private static byte[] encodeDer(int tag, byte[]... parts) {
-        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.write(tag);
-        if (length > 0xff) {
-            out.write(0x82);
-            out.write(length >> 8);
-        } else if (length > 0x7f) {
-            out.write(0x81);
-        }
-        out.write(length);
-        Arrays.stream(parts).forEach(out::writeBytes);
-        return out.toByteArray();
+        byte[] algorithm = new DerReader(publicKey).readNested(SEQUENCE).readElement(SEQUENCE);
+        return DerEncoder.sequence(DerEncoder.integer(BigInteger.ZERO), algorithm, DerEncoder.octetString(key));
     }
 
     private @Nullable String aliasFor(String[] types) {

@@ -2,6 +2,7 @@
 package dev.hearth.adapter.network;
 
 import dev.hearth.adapter.TimeLimiter;
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -14,13 +15,10 @@ import java.net.Proxy;
 import java.net.SocketException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,11 +71,9 @@ final class ApiServerProbe {
             ProbeResponse response =
                     TimeLimiter.call(overallTimeout(timeout), () -> get(address, CACERTS_PATH, timeout, trustManager));
             return response.status() == 200 && response.text().startsWith("-----BEGIN CERTIFICATE-----")
-                    ? HexFormat.of()
-                            .formatHex(MessageDigest.getInstance("SHA-256").digest(response.body()))
+                    ? Sha256.hexOf(response.body())
                     : "";
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
+
         } catch (IOException e) {
             return "";
         }

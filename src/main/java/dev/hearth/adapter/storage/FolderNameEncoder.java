@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.adapter.storage;
 
+import dev.hearth.domain.checksum.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Encodes any text as a folder name that is valid on every file system. Different texts give different names. */
@@ -27,17 +26,8 @@ final class FolderNameEncoder {
             name.append(safe ? String.valueOf(c) : "%" + HEX.toHexDigits(b));
         }
         if (name.length() > MAX_LENGTH) {
-            return name.substring(0, MAX_LENGTH) + "_" + hash(text);
+            return name.substring(0, MAX_LENGTH) + "_" + Sha256.hexOf(text).substring(0, 32);
         }
         return name.toString().matches("con|prn|aux|nul|(com|lpt)[0-9]") ? "_" + name : name.toString();
-    }
-
-    private static String hash(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.problem;
 
+import dev.hearth.domain.checksum.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -34,7 +33,8 @@ public final class StackTraceCode {
                         .append('\n');
             }
         }
-        return encode(sha256(stack.toString().replaceAll("\\$\\d+|\\$\\$Lambda.*?(?=\\.)|0x[0-9a-f]+", "")));
+        String stable = stack.toString().replaceAll("\\$\\d+|\\$\\$Lambda.*?(?=\\.)|0x[0-9a-f]+", "");
+        return encode(Sha256.newDigest().digest(stable.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String encode(byte[] digest) {
@@ -43,13 +43,5 @@ public final class StackTraceCode {
             code.append(i == 4 ? "-" : "").append(DIGITS.charAt(digest[i] & 31));
         }
         return code.toString();
-    }
-
-    private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 }

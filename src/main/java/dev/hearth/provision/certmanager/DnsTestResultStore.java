@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.certmanager;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.problem.Problem;
@@ -15,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Map;
@@ -104,11 +104,10 @@ final class DnsTestResultStore {
 
     private static String fingerprint(String salt, Secret secret) {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256.newDigest();
             digest.update(HexFormat.of().parseHex(salt));
             return HexFormat.of().formatHex(digest.digest(secret.reveal()), 0, 8);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+
         } catch (IllegalArgumentException e) {
             return "";
         }

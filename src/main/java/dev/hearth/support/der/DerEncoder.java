@@ -1,30 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.sealing;
+package dev.hearth.support.der;
 
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 
 /** Encodes the few DER (ITU-T X.690) types that a key and a self-signed certificate need. */
-final class DerEncoder {
-    static final byte[] TRUE = encode(0x01, new byte[] {(byte) 0xff});
-    static final byte[] NULL = encode(0x05);
-
+public final class DerEncoder {
     private DerEncoder() {}
 
-    static byte[] sequence(byte[]... parts) {
+    public static byte[] booleanTrue() {
+        return encode(0x01, new byte[] {(byte) 0xff});
+    }
+
+    public static byte[] nullValue() {
+        return encode(0x05);
+    }
+
+    public static byte[] sequence(byte[]... parts) {
         return encode(0x30, parts);
     }
 
-    static byte[] set(byte[]... parts) {
+    public static byte[] set(byte[]... parts) {
         return encode(0x31, parts);
     }
 
-    static byte[] integer(BigInteger value) {
+    public static byte[] integer(BigInteger value) {
         return encode(0x02, value.toByteArray());
     }
 
-    static byte[] octetString(byte[]... parts) {
+    public static byte[] octetString(byte[]... parts) {
         return encode(0x04, parts);
     }
 
@@ -33,16 +38,16 @@ final class DerEncoder {
      *
      * @param unused the number of unused trailing bits, 0 to 7
      */
-    static byte[] bitString(int unused, byte[] bytes) {
+    public static byte[] bitString(int unused, byte[] bytes) {
         return encode(0x03, new byte[] {(byte) unused}, bytes);
     }
 
-    static byte[] utf8String(String text) {
+    public static byte[] utf8String(String text) {
         return encode(0x0c, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Encodes a GeneralizedTime such as {@code 20261122152500Z}. */
-    static byte[] generalizedTime(String text) {
+    public static byte[] generalizedTime(String text) {
         return encode(0x18, text.getBytes(StandardCharsets.US_ASCII));
     }
 
@@ -50,11 +55,11 @@ final class DerEncoder {
      * Encodes a UTCTime such as {@code 261122152500Z}, which certificates must use for dates before 2050 (RFC 5280,
      * 4.1.2.5).
      */
-    static byte[] utcTime(String text) {
+    public static byte[] utcTime(String text) {
         return encode(0x17, text.getBytes(StandardCharsets.US_ASCII));
     }
 
-    static byte[] oid(int... arcs) {
+    public static byte[] oid(int... arcs) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write((arcs[0] * 40) + arcs[1]);
         for (int i = 2; i < arcs.length; i++) {
@@ -67,7 +72,7 @@ final class DerEncoder {
         return encode(0x06, out.toByteArray());
     }
 
-    static byte[] encode(int tag, byte[]... parts) {
+    public static byte[] encode(int tag, byte[]... parts) {
         int length = 0;
         for (byte[] part : parts) {
             length += part.length;
