@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.manifest;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
@@ -158,7 +159,7 @@ public final class ArgoCdManifests {
     public static SealedSecretSpec repositorySecret(String url, Map<String, Secret> credential) {
         return new SealedSecretSpec(
                 NAMESPACE,
-                REPOSITORY_SECRET_PREFIX + TextChecksum.sha256(url).substring(0, NAME_DIGITS),
+                REPOSITORY_SECRET_PREFIX + Sha256.hexOf(url).substring(0, NAME_DIGITS),
                 "Opaque",
                 Map.of("argocd.argoproj.io/secret-type", "repository"),
                 credential,

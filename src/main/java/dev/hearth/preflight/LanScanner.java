@@ -15,6 +15,7 @@ import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.LocalNetwork.TcpProbeResult;
 import dev.hearth.port.NetworkScanner;
 import dev.hearth.port.RemoteHosts;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -27,8 +28,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
@@ -62,22 +61,16 @@ public final class LanScanner implements NetworkScanner {
     @Override
     public NetworkScanResult scan(List<Ipv4> targets, List<NodeSpec> nodes, IntConsumer progress)
             throws InterruptedException {
-        Semaphore permits = new Semaphore(MAX_CONCURRENT_PROBES);
         AtomicInteger done = new AtomicInteger();
-        List<Callable<Optional<DiscoveredDevice>>> probes = targets.stream()
-                .<Callable<Optional<DiscoveredDevice>>>map(target -> () -> {
-                    permits.acquire();
-                    try {
-                        return probe(target);
-                    } finally {
-                        permits.release();
-                        progress.accept(done.incrementAndGet());
-                    }
-                })
-                .toList();
+        List<Optional<DiscoveredDevice>> probes = Parallel.map(targets, MAX_CONCURRENT_PROBES, target -> {
+            try {
+                return probe(target);
+            } finally {
+                progress.accept(done.incrementAndGet());
+            }
+        });
         Map<Ipv4, DiscoveredDevice> found = new TreeMap<>();
-        ParallelTasks.invokeAll(probes)
-                .forEach(result -> result.ifPresent(sighting -> found.put(sighting.address(), sighting)));
+        probes.forEach(result -> result.ifPresent(sighting -> found.put(sighting.address(), sighting)));
         Map<Ipv4, String> macs = readNeighbourTable();
         if (targets.stream().anyMatch(target -> macs.containsKey(target) && !found.containsKey(target))) {
             // A host that did not respond to the probe may have left since its table entry was created.
@@ -92,9 +85,8 @@ public final class LanScanner implements NetworkScanner {
                             (probed, neighbour) ->
                                     new DiscoveredDevice(target, probed.seenAt(), probed.ports(), mac, "")));
         }
-        NetworkScanResult occupancy = NetworkScanResult.of(ParallelTasks.invokeAll(found.values().stream()
-                .<Callable<DiscoveredDevice>>map(sighting -> () -> withHostName(sighting))
-                .toList()));
+        NetworkScanResult occupancy =
+                NetworkScanResult.of(Parallel.mapAllAtOnce(List.copyOf(found.values()), this::withHostName));
         // Skip nodes that were not found, which would time out, unless they are behind a jump host and therefore not
         // visible from here.
         return occupancy
@@ -132,22 +124,22 @@ public final class LanScanner implements NetworkScanner {
 
     private NetworkScanResult scanFromNodes(List<NodeSpec> nodes, List<Ipv4> targets) throws InterruptedException {
         Set<Ipv4> wanted = Set.copyOf(targets);
-        return ParallelTasks.invokeAll(nodes.stream()
-                        .filter(node -> canConnectWithoutPrompt(node.access()))
-                        .<Callable<NetworkScanResult>>map(node -> () -> {
-                            try {
-                                Instant surveyTime = clock.instant();
-                                NodeFacts facts = new NodeClient(node.name(), hosts.connect(node.access()))
-                                        .scanLan(targets.stream()
-                                                .limit(MAX_TARGETS_PER_NODE)
-                                                .toList());
-                                return NodeLanObservations.collect(node, facts, wanted::contains, surveyTime);
-                            } catch (ProblemException e) {
-                                // The preflight checks report the node's problem.
-                                return NetworkScanResult.NONE;
-                            }
-                        })
-                        .toList())
+        List<NodeSpec> accessible = nodes.stream()
+                .filter(node -> canConnectWithoutPrompt(node.access()))
+                .toList();
+        return Parallel.mapAllAtOnce(accessible, node -> {
+                    try {
+                        Instant surveyTime = clock.instant();
+                        NodeFacts facts = new NodeClient(node.name(), hosts.connect(node.access()))
+                                .scanLan(targets.stream()
+                                        .limit(MAX_TARGETS_PER_NODE)
+                                        .toList());
+                        return NodeLanObservations.collect(node, facts, wanted::contains, surveyTime);
+                    } catch (ProblemException e) {
+                        // The preflight checks report the node's problem.
+                        return NetworkScanResult.NONE;
+                    }
+                })
                 .stream()
                 .reduce(NetworkScanResult.NONE, NetworkScanResult::merge);
     }

@@ -11,12 +11,11 @@ import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.RemediationOffer;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.port.RemoteHosts;
-import java.util.ArrayList;
+import dev.hearth.support.Parallel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,20 +51,15 @@ final class RemediationOffers {
                 .filter(RemediationOffers::needsAction)
                 .map(Finding::id)
                 .collect(Collectors.toSet());
-        List<Callable<List<Assessment>>> tasks = new ArrayList<>();
-        for (SurveyedNode node : nodes) {
+        List<List<Assessment>> assessments = Parallel.mapAllAtOnce(nodes, node -> {
             List<Remediation> remediations = Arrays.stream(Remediation.values())
                     .filter(remediation -> !node.node().adopted()
                             && problemIds.contains(remediation.id(node.node().name())))
                     .toList();
-            if (!remediations.isEmpty()) {
-                tasks.add(() -> assess(node, remediations, hosts));
-            }
-        }
+            return remediations.isEmpty() ? List.<Assessment>of() : assess(node, remediations, hosts);
+        });
         return new RemediationOffers(
-                nodes,
-                connectivity,
-                ParallelTasks.invokeAll(tasks).stream().flatMap(List::stream).toList());
+                nodes, connectivity, assessments.stream().flatMap(List::stream).toList());
     }
 
     private record Assessment(Remediation remediation, String node, RemediationStatus status) {}

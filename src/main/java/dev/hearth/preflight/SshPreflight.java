@@ -17,13 +17,13 @@ import dev.hearth.port.Preflight.Finding;
 import dev.hearth.port.Preflight.Report;
 import dev.hearth.port.Preflight.Status;
 import dev.hearth.port.RemoteHosts;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 
 /**
@@ -57,9 +57,7 @@ public final class SshPreflight implements Preflight {
         List<Finding> findings = new ArrayList<>();
         List<SurveyedNode> surveyedNodes = new ArrayList<>();
         List<Unreachable> unreachableNodes = new ArrayList<>();
-        for (SurveyResult result : ParallelTasks.invokeAll(spec.nodes().stream()
-                .<Callable<SurveyResult>>map(node -> () -> survey(spec, node))
-                .toList())) {
+        for (SurveyResult result : Parallel.mapAllAtOnce(spec.nodes(), node -> survey(spec, node))) {
             switch (result) {
                 // If it cannot create a temporary file, the survey ends before collecting anything else.
                 case Reachable(SurveyedNode surveyed)
@@ -143,10 +141,9 @@ public final class SshPreflight implements Preflight {
      * probe.
      */
     private List<NodeConnectivity> probeConnectivity(List<SurveyedNode> surveyedNodes) throws InterruptedException {
-        return ParallelTasks.invokeAll(surveyedNodes.stream()
-                .<Callable<NodeConnectivity>>map(
-                        source -> () -> new NodeConnectivity(source, surveyedNodes, probePorts(source, surveyedNodes)))
-                .toList());
+        return Parallel.mapAllAtOnce(
+                surveyedNodes,
+                source -> new NodeConnectivity(source, surveyedNodes, probePorts(source, surveyedNodes)));
     }
 
     /** Runs the port probes on a node. Returns empty if the node has become unreachable. */

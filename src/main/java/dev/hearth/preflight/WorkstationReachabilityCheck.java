@@ -5,10 +5,10 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.port.LocalNetwork.TcpProbeResult;
 import dev.hearth.port.Preflight.Finding;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
 /**
@@ -29,13 +29,12 @@ record WorkstationReachabilityCheck(LocalNetwork network) {
      * Hearth can remediate.
      */
     Optional<Finding> check(List<SurveyedNode> nodes) throws InterruptedException {
-        String timedOut = ParallelTasks.invokeAll(nodes.stream()
-                        .filter(node -> node.isServer()
-                                && node.survey().all("net.firewall").isEmpty()
-                                && node.survey().all("net.byhand").isEmpty())
-                        .<Callable<Optional<String>>>map(node -> () -> findTimedOutEndpoint(node))
-                        .toList())
-                .stream()
+        List<SurveyedNode> servers = nodes.stream()
+                .filter(node -> node.isServer()
+                        && node.survey().all("net.firewall").isEmpty()
+                        && node.survey().all("net.byhand").isEmpty())
+                .toList();
+        String timedOut = Parallel.mapAllAtOnce(servers, this::findTimedOutEndpoint).stream()
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(", "));
         return timedOut.isEmpty()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -12,7 +13,6 @@ import dev.hearth.port.RemoteCommand;
 import dev.hearth.port.RemoteHost;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.TransferListener;
-import dev.hearth.simulator.data.Sha256Digests;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedArtifacts;
 import dev.hearth.simulator.model.SimulatedNode;
@@ -109,7 +109,7 @@ final class SimulatedRemoteHost implements RemoteHost {
             }
             transfer.onProgress(size * chunk / CHUNKS, size);
         }
-        if (!Sha256Digests.hex(content).equals(sha256)) {
+        if (!Sha256.hexOf(content).equals(sha256)) {
             throw Problem.blocking(ProblemCode.UPLOAD_SOURCE_DAMAGED, Map.of("path", source.toString()))
                     .asException();
         }

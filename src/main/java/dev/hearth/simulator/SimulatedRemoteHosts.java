@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.SshAccess;
 import dev.hearth.domain.cluster.SshAccess.Login;
 import dev.hearth.domain.problem.Problem;
@@ -12,7 +13,6 @@ import dev.hearth.port.RemoteHost;
 import dev.hearth.port.RemoteHosts;
 import dev.hearth.port.SecretStore;
 import dev.hearth.port.SshHostKey;
-import dev.hearth.simulator.data.Sha256Digests;
 import dev.hearth.simulator.fault.SimulatedFault;
 import dev.hearth.simulator.model.SimulatedArtifacts;
 import dev.hearth.simulator.model.SimulatedNode;
@@ -165,13 +165,13 @@ final class SimulatedRemoteHosts implements RemoteHosts {
     }
 
     private SshHostKey createHostKey(String identity, SshAccess access) {
-        byte[] raw = HexFormat.of()
-                .parseHex(Sha256Digests.hex(("host key of " + identity).getBytes(StandardCharsets.UTF_8)));
+        byte[] raw =
+                HexFormat.of().parseHex(Sha256.hexOf(("host key of " + identity).getBytes(StandardCharsets.UTF_8)));
         String base64 = Base64.getEncoder().encodeToString(raw);
         String fingerprint = "SHA256:"
                 + Base64.getEncoder()
                         .withoutPadding()
-                        .encodeToString(HexFormat.of().parseHex(Sha256Digests.hex(raw)));
+                        .encodeToString(HexFormat.of().parseHex(Sha256.hexOf(raw)));
         String pinnedFingerprint = pinned.get(endpoint(access));
         SshHostKey.Trust trust = pinnedFingerprint == null
                 ? SshHostKey.Trust.UNKNOWN

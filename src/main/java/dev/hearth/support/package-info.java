@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-/** Small general-purpose classes: atomic file writes, shell quoting and the verification cache. */
+/** Small general-purpose classes: atomic file writes, parallel calls, shell quoting and the verification cache. */
 @NullMarked
 package dev.hearth.support;
 

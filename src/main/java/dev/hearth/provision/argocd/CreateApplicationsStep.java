@@ -18,7 +18,7 @@ import dev.hearth.manifest.ArgoCdManifests;
 import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.manifest.PrunePlan;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.platform.GitOwnershipMarker;
-import dev.hearth.manifest.TextChecksum;
 import dev.hearth.provision.context.GitOpsRepository;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -85,9 +85,9 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
         List<String> images = new ArrayList<>();
         SortedMap<String, String> next = new TreeMap<>();
         desired.forEach((path, content) -> {
-            String checksum = TextChecksum.sha256(content);
+            String checksum = Sha256.hexOf(content);
             Optional<String> recorded = Optional.ofNullable(checksums.get(path));
-            Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(TextChecksum::sha256);
+            Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(Sha256::hexOf);
             if (recorded.filter(checksum::equals).isPresent()
                     || actual.filter(checksum::equals).isPresent()) {
                 next.put(path, checksum);
@@ -110,7 +110,7 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
                 next.put(path, checksum);
             } else if (!desired.containsKey(path)
                     && Optional.ofNullable(branchFiles.get(path))
-                            .map(TextChecksum::sha256)
+                            .map(Sha256::hexOf)
                             .filter(checksum::equals)
                             .isPresent()) {
                 removals.add(path);
@@ -135,8 +135,8 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
 
     /** Returns the state of a file whose object is to be updated. */
     GitOpsRepository.FileState stateForUpdate(String path, String desired, Map<String, String> branchFiles) {
-        Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(TextChecksum::sha256);
-        if (actual.filter(TextChecksum.sha256(desired)::equals).isPresent()) {
+        Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(Sha256::hexOf);
+        if (actual.filter(Sha256.hexOf(desired)::equals).isPresent()) {
             return GitOpsRepository.FileState.COMMITTED;
         }
         return actual.isPresent() && actual.equals(Optional.ofNullable(checksums.get(path)))
@@ -147,7 +147,7 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
     /** Returns the given files together with the updated index. */
     SortedMap<String, String> filesAfterWriting(Map<String, String> changed) {
         SortedMap<String, String> next = new TreeMap<>(checksums);
-        changed.forEach((path, content) -> next.put(path, TextChecksum.sha256(content)));
+        changed.forEach((path, content) -> next.put(path, Sha256.hexOf(content)));
         SortedMap<String, String> writes = new TreeMap<>(changed);
         writes.put(GitOwnershipMarker.FILE, render(next));
         return writes;
@@ -155,7 +155,7 @@ record ManagedFileIndex(String cluster, SortedMap<String, String> checksums) {
 
     /** Returns the state of a file whose object is to be removed. */
     GitOpsRepository.FileState stateForRemoval(String path, Map<String, String> branchFiles) {
-        Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(TextChecksum::sha256);
+        Optional<String> actual = Optional.ofNullable(branchFiles.get(path)).map(Sha256::hexOf);
         if (actual.isEmpty()) {
             return GitOpsRepository.FileState.COMMITTED;
         }

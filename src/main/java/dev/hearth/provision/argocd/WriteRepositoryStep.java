@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.provision.argocd;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.message.StepFact;
@@ -14,7 +15,6 @@ import dev.hearth.engine.plan.Step;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.manifest.GitOpsLayout;
-import dev.hearth.manifest.TextChecksum;
 import dev.hearth.port.GitRemote;
 import java.util.List;
 import java.util.Map;
@@ -174,7 +174,7 @@ final class WriteRepositoryStep implements Step {
     private String desiredReadme(SortedMap<String, String> branchFiles, ManagedFileIndex index) {
         return Optional.ofNullable(branchFiles.get("README.md"))
                 .filter(existing ->
-                        TextChecksum.sha256(existing).equals(index.checksums().get("README.md")))
+                        Sha256.hexOf(existing).equals(index.checksums().get("README.md")))
                 .filter(existing -> RepositoryReadme.hasSameSettings(existing, readme))
                 .orElse(readme);
     }

@@ -11,7 +11,7 @@ import dev.hearth.node.ClusterCaTally;
 import dev.hearth.node.NodeFacts;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

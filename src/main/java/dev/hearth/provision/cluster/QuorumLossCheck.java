@@ -14,7 +14,7 @@ import dev.hearth.node.NodeFacts;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.context.OutputKeys;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.StepContext;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -15,7 +15,7 @@ import dev.hearth.port.DownloadEstimate;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.manifest.UpstreamManifests;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -19,8 +19,8 @@ import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.step.Parallel;
 import dev.hearth.provision.traefik.TraefikComponent;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -173,16 +173,11 @@ public final class ClusterHealthCheck {
     private static Map<String, LocalNetwork.TcpProbeResult.State> probeApiPorts(ClusterSpec spec, LocalNetwork network)
             throws InterruptedException {
         Map<String, LocalNetwork.TcpProbeResult.State> states = new HashMap<>();
-        try {
-            List<LocalNetwork.TcpProbeResult.State> all = Parallel.map(
-                    spec.servers(),
-                    server -> network.probeTcp(server.address(), API_PORT, TIMEOUT)
-                            .state());
-            for (int i = 0; i < all.size(); i++) {
-                states.put(spec.servers().get(i).name(), all.get(i));
-            }
-        } catch (ProblemException e) {
-            throw new IllegalStateException(e);
+        List<LocalNetwork.TcpProbeResult.State> all = Parallel.map(
+                spec.servers(),
+                server -> network.probeTcp(server.address(), API_PORT, TIMEOUT).state());
+        for (int i = 0; i < all.size(); i++) {
+            states.put(spec.servers().get(i).name(), all.get(i));
         }
         return states;
     }

@@ -8,7 +8,7 @@ import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.provision.cluster.ClusterIdentityCheck;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.util.Optional;
 
 /**

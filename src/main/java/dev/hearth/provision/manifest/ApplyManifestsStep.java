@@ -24,7 +24,7 @@ import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

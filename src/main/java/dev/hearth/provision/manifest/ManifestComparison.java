@@ -12,7 +12,7 @@ import dev.hearth.port.KubernetesApi.ApplyState;
 import dev.hearth.provision.context.GitOpsRepository;
 import dev.hearth.provision.context.GitOpsRepository.FileState;
 import dev.hearth.provision.step.ObjectChanges;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

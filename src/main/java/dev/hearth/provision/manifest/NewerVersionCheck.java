@@ -12,7 +12,7 @@ import dev.hearth.manifest.WorkloadImages;
 import dev.hearth.manifest.YamlDocuments;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.provision.context.GitOpsRepository;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

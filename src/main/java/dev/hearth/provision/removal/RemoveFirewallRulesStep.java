@@ -17,7 +17,7 @@ import dev.hearth.engine.plan.StepLock;
 import dev.hearth.node.remediation.FirewallRuleCleanup;
 import dev.hearth.node.remediation.RemediationStatus;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -16,7 +16,7 @@ import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.export.ScriptExportable;
 import dev.hearth.provision.export.ScriptSection;
-import dev.hearth.provision.step.Parallel;
+import dev.hearth.support.Parallel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

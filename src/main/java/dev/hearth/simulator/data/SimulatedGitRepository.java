@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.data;
 
+import dev.hearth.domain.checksum.Sha256;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public final class SimulatedGitRepository {
         }
         // The hash ignores file contents: sealed secrets differ on every run, and screenshots of Practice mode must be
         // reproducible.
-        String commit = Sha256Digests.hex(
+        String commit = Sha256.hexOf(
                         ("commit " + ++commitCount + files.keySet()).getBytes(java.nio.charset.StandardCharsets.UTF_8))
                 .substring(0, 40);
         heads.put(branch, new Head(commit, files, now));

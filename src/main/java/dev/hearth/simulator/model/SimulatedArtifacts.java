@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.model;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -13,7 +14,6 @@ import dev.hearth.domain.release.Releases;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.port.ArtifactRepository;
 import dev.hearth.port.TransferListener;
-import dev.hearth.simulator.data.Sha256Digests;
 import dev.hearth.simulator.data.SimulatedManifests;
 import dev.hearth.simulator.fault.SimulatedFault;
 import java.io.IOException;
@@ -105,7 +105,7 @@ public final class SimulatedArtifacts implements ArtifactRepository {
 
     @Override
     public DownloadInfo describe(ReleaseFile download) {
-        Optional<String> checksum = Optional.of(Sha256Digests.hex(content(download)))
+        Optional<String> checksum = Optional.of(Sha256.hexOf(content(download)))
                 .filter(known -> provenance(download) != ChecksumSource.FIRST_SEEN);
         return findCached(download)
                 .map(CachedFile::toDownloadInfo)
@@ -167,9 +167,9 @@ public final class SimulatedArtifacts implements ArtifactRepository {
                                     "url",
                                     download.url(),
                                     "found",
-                                    Sha256Digests.hex(new byte[] {0}),
+                                    Sha256.hexOf(new byte[] {0}),
                                     "required",
-                                    Sha256Digests.hex(content)))
+                                    Sha256.hexOf(content)))
                     .withRetry(RetryHint.NEVER)
                     .asException();
         }
@@ -187,13 +187,13 @@ public final class SimulatedArtifacts implements ArtifactRepository {
                             .withDetail(e.toString()),
                     e);
         }
-        CachedFile stored = new CachedFile(file, Sha256Digests.hex(content), size, provenance(download));
+        CachedFile stored = new CachedFile(file, Sha256.hexOf(content), size, provenance(download));
         fetched.put(file, stored);
         return stored;
     }
 
     private Path file(ReleaseFile download) {
-        return folder.resolve(Sha256Digests.hex(download.url().getBytes(StandardCharsets.UTF_8))
-                .substring(0, 16));
+        return folder.resolve(
+                Sha256.hexOf(download.url().getBytes(StandardCharsets.UTF_8)).substring(0, 16));
     }
 }

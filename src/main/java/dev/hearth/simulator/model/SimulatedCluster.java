@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.model;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.KubernetesNode;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.network.Ipv4;
-import dev.hearth.simulator.data.Sha256Digests;
 import dev.hearth.simulator.data.SimulatedCertificate;
 import dev.hearth.simulator.data.SimulatedGitRepository;
 import dev.hearth.simulator.data.SimulatedObjectStore;
@@ -36,7 +36,7 @@ public final class SimulatedCluster {
     private static final Duration NODE_MONITOR_GRACE_PERIOD = Duration.ofSeconds(50);
 
     private static final String CA = "cHJhY3RpY2UgQ0E=";
-    private static final String CA_HASH = Sha256Digests.hex(Base64.getDecoder().decode(CA));
+    private static final String CA_HASH = Sha256.hexOf(Base64.getDecoder().decode(CA));
     private final SimulatedWorld world;
     private final SimulatedKubeVip kubeVip;
     private final SimulatedSealedSecrets sealedSecrets;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.model;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.secret.Secret;
 import dev.hearth.node.K3sPaths;
 import dev.hearth.node.NodeCommands;
 import dev.hearth.port.CommandResult;
 import dev.hearth.port.RemoteCommand;
-import dev.hearth.simulator.data.Sha256Digests;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -39,12 +39,11 @@ public final class SimulatedShell {
             case "read-file" -> file(first).map(file -> success(file.text())).orElseGet(SimulatedShell::absent);
             case "sum-file" ->
                 file(first)
-                        .map(file -> success(Sha256Digests.hex(file.bytes().reveal()) + "\n"))
+                        .map(file -> success(Sha256.hexOf(file.bytes().reveal()) + "\n"))
                         .orElseGet(SimulatedShell::absent);
             case "stamp-file" ->
                 file(first)
-                        .map(file ->
-                                success("0 0 " + Sha256Digests.hex(file.bytes().reveal()) + "\n"))
+                        .map(file -> success("0 0 " + Sha256.hexOf(file.bytes().reveal()) + "\n"))
                         .orElseGet(SimulatedShell::absent);
             case "k3s-version" ->
                 file(first)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.model;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.node.K3sPaths;
-import dev.hearth.simulator.data.Sha256Digests;
 import dev.hearth.simulator.fault.SimulatedFault;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +75,7 @@ final class SimulatedSurvey {
         appendFact(
                 text,
                 "id.machine",
-                Sha256Digests.hex(node.name().getBytes(java.nio.charset.StandardCharsets.UTF_8))
+                Sha256.hexOf(node.name().getBytes(java.nio.charset.StandardCharsets.UTF_8))
                         .substring(0, 32));
         appendFact(text, "net.address", "eth0 " + node.address() + "/24 static");
         world.cluster()

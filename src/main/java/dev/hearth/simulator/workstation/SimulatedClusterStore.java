@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.simulator.workstation;
 
+import dev.hearth.domain.checksum.Sha256;
 import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.LastHealthCheck;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.ClusterStore;
-import dev.hearth.simulator.data.Sha256Digests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -150,6 +150,6 @@ public final class SimulatedClusterStore implements ClusterStore {
 
     private Path folderPath(String name) {
         return root.resolve(
-                Sha256Digests.hex(name.strip().getBytes(StandardCharsets.UTF_8)).substring(0, 16));
+                Sha256.hexOf(name.strip().getBytes(StandardCharsets.UTF_8)).substring(0, 16));
     }
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.provision.step;
+package dev.hearth.support;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -32,6 +33,15 @@ class ParallelTest {
     private static ProblemException rejected(int number) {
         return Problem.blocking(ProblemCode.API_REJECTED, Map.of("address", "x", "object", String.valueOf(number)))
                 .asException();
+    }
+
+    @Test
+    void mapAllAtOnceExceedsDefaultLimit() throws Exception {
+        CyclicBarrier allRunning = new CyclicBarrier(MANY.size());
+        assertEquals(MANY, Parallel.mapAllAtOnce(MANY, each -> {
+            allRunning.await(1, TimeUnit.MINUTES);
+            return each;
+        }));
     }
 
     @Test
@@ -141,7 +151,7 @@ class ParallelTest {
                         ended.incrementAndGet();
                     }
                 });
-            } catch (ProblemException | InterruptedException e) {
+            } catch (InterruptedException e) {
                 thrown.set(e);
                 endedBefore.set(ended.get());
             }
