@@ -509,6 +509,8 @@
                 <arg>-J-Xms1g</arg>
                 <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
                 <arg>-Werror</arg>
+                <arg>-Xmaxwarns</arg>
+                <arg>1000</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
