@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package dev.hearth.domain.cluster;
 
+import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.component.ComponentId;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Set;
  * @param ingressReachable whether the ingress IP responds; true if there is no ingress yet
  * @param workloads workload readiness by component id; components that are not installed are absent
  * @param expiringCertificates expiry dates of certificates that are overdue for renewal; empty while renewal works
+ * @param components the health of each planned or running component, in install order
  */
 public record ClusterHealth(
         boolean apiReachable,
@@ -24,11 +27,33 @@ public record ClusterHealth(
         Set<String> notReadyNodes,
         boolean ingressReachable,
         Map<String, Workloads> workloads,
-        Map<CertificateKind, LocalDate> expiringCertificates) {
+        Map<CertificateKind, LocalDate> expiringCertificates,
+        List<ComponentHealth> components) {
     public ClusterHealth {
         notReadyNodes = Set.copyOf(notReadyNodes);
         workloads = Map.copyOf(workloads);
         expiringCertificates = Map.copyOf(expiringCertificates);
+        components = List.copyOf(components);
+    }
+
+    /** Creates a health report in which no component was checked. */
+    public ClusterHealth(
+            boolean apiReachable,
+            Quorum servers,
+            int healthyMembers,
+            Set<String> notReadyNodes,
+            boolean ingressReachable,
+            Map<String, Workloads> workloads,
+            Map<CertificateKind, LocalDate> expiringCertificates) {
+        this(
+                apiReachable,
+                servers,
+                healthyMembers,
+                notReadyNodes,
+                ingressReachable,
+                workloads,
+                expiringCertificates,
+                List.of());
     }
 
     /** Creates a health report without overdue certificates. */
@@ -51,7 +76,16 @@ public record ClusterHealth(
                 newNotReadyNodes,
                 ingressReachable,
                 workloads,
-                expiringCertificates);
+                expiringCertificates,
+                components);
+    }
+
+    /** Returns the health of a component, which is unknown if the component was not checked. */
+    public ComponentHealth component(ComponentId id) {
+        return components.stream()
+                .filter(component -> component.id().equals(id))
+                .findFirst()
+                .orElseGet(() -> ComponentHealth.unknown(id));
     }
 
     /**
