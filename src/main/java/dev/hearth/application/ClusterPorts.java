@@ -6,12 +6,14 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.DownloadSources;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Plan;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.Components;
 import dev.hearth.provision.cluster.K3sTokens;
 import dev.hearth.provision.context.ExternalServices;
 import dev.hearth.provision.context.RecoveryStorage;
@@ -21,6 +23,7 @@ import dev.hearth.provision.health.NodeIdentityCheck;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Binds the adapters to one cluster, in the form that steps and plan factories take. For use cases only. */
@@ -147,7 +150,9 @@ public final class ClusterPorts {
     /** Prepares a plan that installs software of the given versions. */
     PreparedPlan prepareInstall(ClusterSpec spec, Releases releases, Plan plan, OperationType operation)
             throws ProblemException, InterruptedException {
-        return new PreparedPlan(spec, releases, newestReleases(spec, releases), plan, operation);
+        List<ComponentInfo> components =
+                operation.appliesClusterPlan() ? Components.ALL.describe(spec, releases) : List.of();
+        return new PreparedPlan(spec, releases, newestReleases(spec, releases), plan, operation, components);
     }
 
     /** Prepares a plan that downloads nothing. */

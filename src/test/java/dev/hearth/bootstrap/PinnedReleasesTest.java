@@ -72,7 +72,8 @@ class PinnedReleasesTest {
                 releases,
                 adapters.artifacts("home").newestReleases(spec.sources(), releases),
                 Plan.of(List.of(), true),
-                OperationType.BUILD);
+                OperationType.BUILD,
+                List.of());
     }
 
     private static void run(RealAdapters adapters, ClusterSpec spec, OperationType operationType) throws Exception {

@@ -191,6 +191,10 @@ class WindowLabTest {
                 "the health check",
                 () -> text("cluster-headline").contains("Healthy")
                         && text("cluster-age").startsWith("Updated"));
+        await(
+                "the k3s card to be healthy",
+                () -> Fx.get(() -> desk.scene().lookup("#component-k3s").getAccessibleText())
+                        .startsWith("k3s, Healthy"));
         assertTrue(
                 Fx.get(() -> desk.scene().getRoot().lookupAll(".label").stream()
                         .anyMatch(label -> ((Labeled) label).getText().contains(quorumText))),

@@ -3,6 +3,7 @@ package dev.hearth.application.run;
 
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.OperationPreconditions;
+import dev.hearth.domain.component.ComponentInfo;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.release.AvailableUpgrade;
 import dev.hearth.domain.release.Releases;
@@ -10,6 +11,7 @@ import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.plan.StepInfo;
 import dev.hearth.port.FailureDiagnostics;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -19,20 +21,31 @@ import java.util.Set;
  * @param releases the versions that the cluster has
  * @param newest the upgrade target; equal to the current versions if this Hearth has nothing newer
  * @param operation the purpose of the run
+ * @param components the components that the plan installs, in install order; empty for a maintenance operation
  */
-public record PreparedPlan(ClusterSpec spec, Releases releases, Releases newest, Plan plan, OperationType operation) {
+public record PreparedPlan(
+        ClusterSpec spec,
+        Releases releases,
+        Releases newest,
+        Plan plan,
+        OperationType operation,
+        List<ComponentInfo> components) {
+    public PreparedPlan {
+        components = List.copyOf(components);
+    }
+
     public PreparedPlan(ClusterSpec spec, Releases releases, Plan plan) {
-        this(spec, releases, releases, plan, OperationType.BUILD);
+        this(spec, releases, releases, plan, OperationType.BUILD, List.of());
     }
 
     /** Returns the same plan for another operation. */
     public PreparedPlan withOperation(OperationType other) {
-        return new PreparedPlan(spec, releases, newest, plan, other);
+        return new PreparedPlan(spec, releases, newest, plan, other, components);
     }
 
     /** Returns a copy that uses another plan with the same steps. */
     public PreparedPlan withPlan(Plan other) {
-        return new PreparedPlan(spec, releases, newest, other, operation);
+        return new PreparedPlan(spec, releases, newest, other, operation, components);
     }
 
     /** Returns a copy without the given steps and their dependants. */

@@ -53,6 +53,26 @@ public final class StatusStyle {
         };
     }
 
+    /** Returns the icon of a component or of another group of steps. */
+    public static Icon groupIcon(String name) {
+        return switch (name) {
+            case "downloads" -> Icon.DOWNLOAD;
+            case "nodes" -> Icon.NODE;
+            case "k3s" -> Icon.CLUSTER;
+            case "kube-vip" -> Icon.NETWORK;
+            case "join" -> Icon.NODES;
+            case "finish" -> Icon.FINISH;
+            case "sealed-secrets" -> Icon.SEALED;
+            case "recovery" -> Icon.RECOVERY_KIT;
+            case "cert-manager" -> Icon.CERTIFICATE;
+            case "metallb" -> Icon.LOAD_BALANCER;
+            case "traefik" -> Icon.INGRESS;
+            case "argo-cd" -> Icon.SYNC;
+            case "removal" -> Icon.REMOVE_NODE;
+            default -> Icon.WRENCH;
+        };
+    }
+
     /** Creates an icon that {@link #apply(FontIcon, StepStatus)} can update. */
     public static FontIcon createIcon(StepStatus status) {
         FontIcon iconNode = icon(status).create("status-icon");

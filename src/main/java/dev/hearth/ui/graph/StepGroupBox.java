@@ -76,7 +76,7 @@ final class StepGroupBox extends Region {
         title = new Text(labels.group(group));
         title.getStyleClass().addAll("text", "graph-title");
         stateText.getStyleClass().addAll("text", "graph-state");
-        componentIcon = iconFor(group.component()).create("graph-component");
+        componentIcon = StatusStyle.groupIcon(group.component()).create("graph-component");
         toggleButton = new ToggleControl(
                 expanded ? Icon.COLLAPSE : Icon.EXPAND, labels.texts().get(expanded ? "graph.fold" : "graph.unfold"));
         toggleButton.setId("graph-fold-" + group.index());
@@ -156,25 +156,6 @@ final class StepGroupBox extends Region {
                 super.executeAccessibleAction(action, parameters);
             }
         }
-    }
-
-    static Icon iconFor(String name) {
-        return switch (name) {
-            case "downloads" -> Icon.DOWNLOAD;
-            case "nodes" -> Icon.NODE;
-            case "k3s" -> Icon.CLUSTER;
-            case "kube-vip" -> Icon.NETWORK;
-            case "join" -> Icon.NODES;
-            case "finish" -> Icon.FINISH;
-            case "sealed-secrets" -> Icon.SEALED;
-            case "recovery" -> Icon.RECOVERY_KIT;
-            case "cert-manager" -> Icon.CERTIFICATE;
-            case "metallb" -> Icon.LOAD_BALANCER;
-            case "traefik" -> Icon.INGRESS;
-            case "argo-cd" -> Icon.SYNC;
-            case "removal" -> Icon.REMOVE_NODE;
-            default -> Icon.WRENCH;
-        };
     }
 
     double layoutWidth() {

@@ -74,7 +74,7 @@ class GroupTitlesIT {
         components.add("removal");
         assertTrue(components.contains("argo-cd"), components::toString);
         for (String component : components) {
-            Icon icon = StepGroupBox.iconFor(component);
+            Icon icon = StatusStyle.groupIcon(component);
             assertNotEquals(Icon.WRENCH, icon, component);
             assertEquals(null, taken.put(icon, component), () -> component + " looks like another");
         }

@@ -89,7 +89,10 @@ public final class AccessibilityCheck {
             case ComboBoxBase<?> box -> true;
             case ChoiceBox<?> box -> true;
             case SubnetMap map -> true;
-            default -> isGraphBox(node) || node.getStyleClass().contains("h-veil");
+            default ->
+                isGraphBox(node)
+                        || node.getStyleClass().contains("component-card")
+                        || node.getStyleClass().contains("h-veil");
         };
     }
 

@@ -147,7 +147,7 @@ public final class DeterministicAdapters extends ForwardingAdapters {
                     List<SerializedStep> steps = prepared.plan().steps().stream()
                             .map(step -> new SerializedStep(step, clock))
                             .toList();
-                    return new PreparedPlan(spec, prepared.releases(), Plan.of(steps, spec.order() == StepOrder.KEEP));
+                    return prepared.withPlan(Plan.of(steps, spec.order() == StepOrder.KEEP));
                 }
             };
         }

@@ -137,7 +137,7 @@ class EveryPageIT {
         if (((Labeled) scene.lookup("#next")).getGraphic().getScaleX() != (stepperOnRight ? -1 : 1)) {
             layoutViolations.add(page + " arrow " + direction);
         }
-        for (String selector : List.of("#subnet-map", ".graph", ".h-mono", "#run-log")) {
+        for (String selector : List.of("#subnet-map", ".graph", "#component-graph", ".h-mono", "#run-log")) {
             scene.getRoot().lookupAll(selector).stream()
                     .filter(node -> node.getEffectiveNodeOrientation() != NodeOrientation.LEFT_TO_RIGHT)
                     .forEach(node -> layoutViolations.add(page + " " + selector + " " + node));

@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.control.Labeled;
+import javafx.scene.control.ListView;
 import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Test;
@@ -349,6 +350,8 @@ class KeyboardTourIT {
                 () -> !app.scene().lookup("#review-files-more").isDisabled());
         app.screenshot("review");
         app.screenshotSmall("review-small");
+        assertTrue(cardText("traefik").startsWith("Traefik, Planned, v"), cardText("traefik"));
+        tour.assertTabReaches("component-k3s");
         assertTabReachesFrameAnd(
                 "changes-scroll",
                 "review-again",
@@ -376,9 +379,51 @@ class KeyboardTourIT {
     private void startBuild() {
         app.clock.pauseIn("node2/join-server", 12);
         keyboard.tabTo("next").press(KeyCode.ENTER);
-        tour.awaitPage(PageId.RUN, "run-steps");
+        tour.awaitPage(PageId.RUN, "component-k3s");
         Fx.await("the second server is joining", app.clock::isPausedAndIdle);
+        Fx.await(
+                "the selection follows the run",
+                () -> tour.text("component-title").equals("k3s"));
         tour.assertTabReaches(
+                "component-k3s",
+                "all-steps",
+                "component-tab-overview",
+                "run-detail",
+                "component-overview-scroll",
+                "run-finish",
+                "run-stop",
+                "practice",
+                "theme");
+        assertTrue(cardText("kube-vip").startsWith("kube-vip, Installed"), cardText("kube-vip"));
+        assertTrue(tour.text("run-remaining").endsWith("min left"), tour.text("run-remaining"));
+        app.screenshot("build");
+        app.screenshotSmall("run-small");
+        visitComponentPane();
+
+        keyboard.tabTo("run-stop").press(KeyCode.ENTER);
+        assertEquals("run-keep", keyboard.focusedId());
+        keyboard.press(KeyCode.ESCAPE);
+        assertEquals("run-stop", keyboard.focusedId());
+    }
+
+    private void visitComponentPane() {
+        keyboard.tabTo("component-k3s").press(KeyCode.RIGHT);
+        assertEquals("component-kube-vip", keyboard.focusedId());
+        assertEquals("kube-vip", tour.text("component-title"));
+        keyboard.tabTo("component-tab-overview").press(KeyCode.RIGHT);
+        app.screenshot("build-steps");
+        tour.assertTabReaches("run-steps", "run-detail");
+        keyboard.tabTo("component-tab-steps").press(KeyCode.RIGHT);
+        app.screenshot("build-log");
+        int componentRows = logRowCount();
+        assertTrue(componentRows > 0);
+
+        keyboard.tabTo("all-steps").press(KeyCode.SPACE);
+        assertEquals("all-steps", keyboard.focusedId());
+        app.screenshot("build-all-steps");
+        assertTrue(logRowCount() > componentRows, "the Log tab shows only the selected component");
+        tour.assertTabReaches(
+                "graph-zoom-in",
                 "run-steps",
                 "run-log",
                 "run-log-place",
@@ -386,18 +431,18 @@ class KeyboardTourIT {
                 "run-log-level",
                 "run-log-step",
                 "run-log-search",
-                "run-log-copy",
-                "run-finish",
-                "run-stop",
-                "practice",
-                "theme");
-        app.screenshot("build");
-        app.screenshotSmall("run-small");
+                "run-log-copy");
+        keyboard.tabTo("all-steps").press(KeyCode.SPACE);
+        keyboard.tabTo("component-kube-vip").press(KeyCode.HOME);
+    }
 
-        keyboard.tabTo("run-stop").press(KeyCode.ENTER);
-        assertEquals("run-keep", keyboard.focusedId());
-        keyboard.press(KeyCode.ESCAPE);
-        assertEquals("run-stop", keyboard.focusedId());
+    private int logRowCount() {
+        return Fx.get(
+                () -> ((ListView<?>) app.scene().lookup("#run-log")).getItems().size());
+    }
+
+    private String cardText(String component) {
+        return Fx.get(() -> app.scene().lookup("#component-" + component).getAccessibleText());
     }
 
     private void failAndRetry() {
@@ -413,7 +458,7 @@ class KeyboardTourIT {
         tour.assertTabReaches("run-card-retry", "run-card-report");
         tour.toggleFault("node-dies");
         keyboard.tabTo("run-card-retry").press(KeyCode.ENTER);
-        assertEquals("run-steps", keyboard.focusedId());
+        assertEquals("component-k3s", keyboard.focusedId());
         Fx.await("the cluster is ready", () -> tour.text("next").equals(TEXTS.get("run.show-proof")));
         app.screenshot("run-finished");
         keyboard.tabTo("next").press(KeyCode.ENTER);
@@ -473,9 +518,10 @@ class KeyboardTourIT {
                 "cluster-removal",
                 "cluster-snapshot",
                 "cluster-more",
-                "graph-zoom-in",
+                "all-steps",
+                "component-k3s",
+                "component-overview-scroll",
                 "cluster-members",
-                "run-detail",
                 "theme");
         app.screenshot("cluster");
         app.screenshotSmall("cluster-small");

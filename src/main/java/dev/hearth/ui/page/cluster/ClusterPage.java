@@ -2,15 +2,20 @@
 package dev.hearth.ui.page.cluster;
 
 import dev.hearth.application.run.OperationType;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.FieldPath;
+import dev.hearth.engine.plan.Plan;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.componentgraph.ComponentBoard;
+import dev.hearth.ui.componentgraph.ComponentBoard.Column;
+import dev.hearth.ui.componentgraph.ComponentBoard.View;
+import dev.hearth.ui.componentgraph.ComponentOverview;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.ModalDialog;
-import dev.hearth.ui.control.ProportionalSplitPane;
 import dev.hearth.ui.control.UncachedScrollPane;
 import dev.hearth.ui.fx.Ticker;
 import dev.hearth.ui.graph.GraphModel;
@@ -20,6 +25,7 @@ import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.members.MembersCard;
 import dev.hearth.ui.steps.StepDetailPane;
+import dev.hearth.ui.steps.StepList;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageId;
 import dev.hearth.ui.wizard.PageModel;
@@ -29,7 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Label;
@@ -41,15 +46,15 @@ import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 
 /**
- * The dashboard of an existing cluster: health at the top, the plan graph with its current state in the middle, and the
- * nodes and the selected step at the bottom.
+ * The dashboard of an existing cluster: overall health at the top, the health of each component in the middle, and the
+ * selected component at the bottom.
  */
 public final class ClusterPage implements WizardPage {
     /**
      * Height in pixels that three nodes need below the graph, followed by the graph's minimum and maximum share of the
      * page height.
      */
-    private static final double MEMBERS_HEIGHT = 182;
+    private static final double MEMBERS_HEIGHT = 190;
 
     private static final double MIN_GRAPH_SHARE = 0.45;
     private static final double MAX_GRAPH_SHARE = 0.66;
@@ -60,6 +65,12 @@ public final class ClusterPage implements WizardPage {
     private final VBox root = new CachingVBox();
     private final DialogOverlay view = new DialogOverlay(root);
     private final StackPane graphContainer = new StackPane();
+    private final StackPane listContainer = new StackPane();
+    private final ScrollPane members;
+    private final Region overview;
+    private final StepDetailPane detail;
+    private final ComponentBoard board;
+    private Optional<StepList> list = Optional.empty();
     private Optional<GraphView> graph = Optional.empty();
     private Optional<ClusterStatus> shownStatus = Optional.empty();
 
@@ -83,27 +94,30 @@ public final class ClusterPage implements WizardPage {
         root.setId("page-cluster");
         root.getStyleClass().addAll("h-page", "run-page");
         MembersCard nodes = new MembersCard("cluster", List.of(), model.liveProperty(), texts);
-        ScrollPane members = new UncachedScrollPane(nodes);
+        members = new UncachedScrollPane(nodes);
         // A binding would request a layout during every layout, because the bounds are republished each time.
         members.viewportBoundsProperty().subscribe(value -> nodes.setMinHeight(value.getHeight()));
         members.setId("cluster-members-scroll");
         members.setFitToWidth(true);
         members.getStyleClass().add("edge-to-edge");
-        ProportionalSplitPane below = new ProportionalSplitPane(
-                Orientation.HORIZONTAL,
-                new double[] {0.5},
-                members,
-                card(new StepDetailPane(model.detailProperty(), model.labels(), List::of)));
-        ProportionalSplitPane split = new ProportionalSplitPane(
-                Orientation.VERTICAL, new double[] {MAX_GRAPH_SHARE}, card(graphContainer), below);
-        split.heightProperty()
-                .subscribe(height -> split.setDefaultPositions(
+        overview = new ComponentOverview(model.components(), texts).inScrollPane();
+        detail = new StepDetailPane(model.detailProperty(), model.labels(), List::of);
+        board = new ComponentBoard(
+                model.components(),
+                texts,
+                model::selectComponent,
+                graphContainer,
+                List.of(View.OVERVIEW, View.STEPS),
+                List.of(overview, listContainer, members, detail));
+        board.heightProperty()
+                .subscribe(height -> board.setStepGraphShare(
                         Math.clamp(1 - MEMBERS_HEIGHT / height.doubleValue(), MIN_GRAPH_SHARE, MAX_GRAPH_SHARE)));
-        VBox.setVgrow(split, Priority.ALWAYS);
-        root.getChildren().addAll(header, new ReplicaSuggestionsCard(replicas), split);
+        VBox.setVgrow(board, Priority.ALWAYS);
+        root.getChildren().addAll(header, new ReplicaSuggestionsCard(replicas), board);
         model.statusProperty().subscribe(this::show);
-        model.selectedProperty()
-                .subscribe(ordinal -> graph.ifPresent(graphView -> graphView.autoSelect(ordinal.intValue())));
+        model.selectedProperty().subscribe(ordinal -> showSelectedStep());
+        board.viewProperty().subscribe(this::arrangePane);
+        model.components().selectedIdProperty().subscribe(id -> arrangePane());
         Ticker.whileShown(root, Duration.ofSeconds(1), header::updateAge);
         maintenance
                 .confirmationProperty()
@@ -122,15 +136,32 @@ public final class ClusterPage implements WizardPage {
                 .subscribe(model::setHidden);
     }
 
-    private static Region card(Region content) {
-        StackPane card = new StackPane(content);
-        card.getStyleClass().addAll("h-card", "run-card");
-        return card;
+    /** Chooses the pane's columns. The node table is part of the k3s overview. */
+    private void arrangePane() {
+        View shown = board.viewProperty().getValue();
+        if (shown == View.ALL_STEPS) {
+            board.setColumns(new Column(members, 50), new Column(detail, 50));
+        } else if (shown == View.STEPS) {
+            board.setColumns(new Column(listContainer, 40), new Column(detail, 60));
+        } else if (model.components().selectedIdProperty().getValue().equals(ComponentId.K3S)) {
+            board.setColumns(new Column(overview, 50), new Column(members, 50));
+        } else {
+            board.setColumns(new Column(overview, 100));
+        }
+        list.ifPresent(steps -> steps.showOnly(model::isInSelectedComponent));
+    }
+
+    private void showSelectedStep() {
+        int ordinal = model.selectedProperty().get();
+        graph.ifPresent(graphView -> graphView.autoSelect(ordinal));
+        list.ifPresent(steps -> steps.show(ordinal));
     }
 
     private void show(Optional<ClusterStatus> status) {
         if (status.isEmpty()) {
             graph = Optional.empty();
+            list = Optional.empty();
+            listContainer.getChildren().clear();
             Label placeholder = new Label(texts.get("cluster.none"));
             placeholder.getStyleClass().add("h-muted");
             graphContainer.getChildren().setAll(placeholder);
@@ -140,11 +171,18 @@ public final class ClusterPage implements WizardPage {
                             .filter(before ->
                                     before.prepared().equals(status.get().prepared()))
                             .isEmpty()) {
-                GraphView graphView = new GraphView(
-                        GraphModel.of(status.get().prepared().plan()),
-                        status.get().prepared().plan(),
+                Plan plan = status.get().prepared().plan();
+                GraphModel graphModel = GraphModel.of(plan);
+                StepList steps = new StepList(
                         model.labels(),
-                        new LaneLayout());
+                        ordinal -> shownStatus.orElseThrow().step(ordinal),
+                        graphModel,
+                        plan,
+                        model::select);
+                steps.showOnly(model::isInSelectedComponent);
+                listContainer.getChildren().setAll(steps);
+                list = Optional.of(steps);
+                GraphView graphView = new GraphView(graphModel, plan, model.labels(), new LaneLayout());
                 graphView.setOnSelected(model::select);
                 graphView.setEvidence(step -> shownStatus
                         .map(value -> value.step(step).evidence().message())
@@ -152,14 +190,17 @@ public final class ClusterPage implements WizardPage {
                 graphContainer.getChildren().setAll(graphView);
                 graph = Optional.of(graphView);
             }
-            graph.ifPresent(graphView -> updateSteps(graphView, status.get()));
         }
         shownStatus = status;
+        status.ifPresent(current -> graph.ifPresent(graphView -> updateSteps(graphView, current)));
     }
 
     private void updateSteps(GraphView graphView, ClusterStatus status) {
         for (int ordinal = 0; ordinal < status.size(); ordinal++) {
             StepState state = status.step(ordinal);
+            if (list.isPresent()) {
+                list.get().onStepChanged(ordinal);
+            }
             graphView.updateStep(
                     ordinal,
                     state.status(),

@@ -5,12 +5,18 @@ import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.LastHealthCheck;
+import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.StepState;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.componentgraph.ComponentCard;
+import dev.hearth.ui.componentgraph.ComponentCards;
+import dev.hearth.ui.componentgraph.ComponentGraphViewModel;
+import dev.hearth.ui.componentgraph.ComponentSteps;
 import dev.hearth.ui.draft.Autosave.DelayScheduler;
 import dev.hearth.ui.dryrun.DryRunResult;
 import dev.hearth.ui.dryrun.DryRunTask;
@@ -60,6 +66,10 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     private final ObjectProperty<Optional<StepDetail>> detail = new SimpleObjectProperty<>(Optional.empty());
     private final ObjectProperty<List<SecretPrompt>> secretPrompts = new SimpleObjectProperty<>(List.of());
     private final SimpleIntegerProperty selected = new SimpleIntegerProperty(-1);
+    private final ComponentGraphViewModel components = new ComponentGraphViewModel();
+    /** Empty until there is a plan with components. */
+    private Optional<ComponentSteps> componentSteps = Optional.empty();
+
     private Optional<ClusterSpec> currentSpec = Optional.empty();
     private DryRunResult pendingDryRun = DryRunResult.empty();
     private Optional<Problem> planError = Optional.empty();
@@ -176,13 +186,14 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     }
 
     private void reset() {
-        status.set(Optional.empty());
+        setStatus(Optional.empty());
         lastHealth = Optional.empty();
         health.set(Optional.empty());
         refreshedAt.set(Optional.empty());
         dryRun.set(DryRunResult.empty());
         planError = Optional.empty();
         userSelected = false;
+        components.resumeFollowing();
         selected.set(-1);
         recompute();
     }
@@ -253,7 +264,7 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
     public void onPlanned(PreparedPlan prepared) {
         planError = Optional.empty();
         pendingDryRun = DryRunResult.empty();
-        status.set(Optional.of(status.get()
+        setStatus(Optional.of(status.get()
                 .filter(current -> !outdated)
                 .map(ClusterStatus::restart)
                 .orElseGet(() -> ClusterStatus.of(prepared))
@@ -353,8 +364,58 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
 
     void select(int ordinal) {
         userSelected = true;
+        componentSteps.ifPresent(steps -> components.pick(steps.ownerOf(ordinal)));
         selected.set(ordinal);
         recompute();
+    }
+
+    void selectComponent(ComponentId id) {
+        userSelected = false;
+        components.pick(id);
+        recompute();
+    }
+
+    ComponentGraphViewModel components() {
+        return components;
+    }
+
+    /** Returns whether the step belongs to the selected component. Without components, every step does. */
+    boolean isInSelectedComponent(int ordinal) {
+        return componentSteps
+                .map(steps -> steps.ownerOf(ordinal)
+                        .equals(components.selectedIdProperty().getValue()))
+                .orElse(true);
+    }
+
+    private void setStatus(Optional<ClusterStatus> updated) {
+        Optional<PreparedPlan> prepared = updated.map(ClusterStatus::prepared)
+                .filter(plan -> !plan.components().isEmpty());
+        if (!prepared.equals(componentSteps.map(ComponentSteps::prepared))) {
+            componentSteps = prepared.map(ComponentSteps::new);
+            userSelected = false;
+            selected.set(-1);
+        }
+        status.set(updated);
+    }
+
+    private List<ComponentCard> componentCards(ClusterStatus current) {
+        List<ComponentHealth> observed =
+                health.get().map(ClusterHealth::components).orElse(List.of());
+        List<ClusterMember> members = current.live()
+                .filter(update -> update.problem().isEmpty())
+                .map(State::members)
+                .orElse(List.of());
+        return componentSteps
+                .map(steps -> new ComponentCards(steps, texts()).forCluster(observed, current::step, members))
+                .orElse(List.of());
+    }
+
+    /** Returns the step to show while the user has not selected one, or -1. */
+    private int suggestStep(ClusterStatus current) {
+        return componentSteps
+                .map(steps ->
+                        steps.mostRelevantStep(components.selectedIdProperty().getValue(), current::step))
+                .orElseGet(current::firstFailedStep);
     }
 
     private void recompute() {
@@ -364,8 +425,10 @@ public final class ClusterViewModel implements PageModel, DryRunTask.Listener {
         if (!found.equals(problems.get())) {
             problems.set(List.copyOf(found));
         }
+        components.show(status.get().map(this::componentCards).orElse(List.of()));
+        components.followMostUrgent();
         if (!userSelected) {
-            selected.set(status.get().map(ClusterStatus::firstFailedStep).orElse(-1));
+            selected.set(status.get().map(this::suggestStep).orElse(-1));
         }
         secretPrompts.set(status.get().map(SecretPrompt::of).orElse(List.of()));
         detail.set(status.get().filter(current -> selected.get() >= 0).map(this::selectedStepDetail));

@@ -3,12 +3,18 @@ package dev.hearth.ui.page.review;
 
 import dev.hearth.domain.problem.FieldPath;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.componentgraph.ComponentGraphCard;
+import dev.hearth.ui.componentgraph.ComponentGraphViewModel;
+import dev.hearth.ui.componentgraph.ComponentHeading;
+import dev.hearth.ui.componentgraph.ComponentOverview;
+import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
 import dev.hearth.ui.control.PageScrollPanes;
 import dev.hearth.ui.wizard.DesktopIntegration;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.time.InstantSource;
+import java.util.List;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.control.ScrollPane;
@@ -16,12 +22,14 @@ import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.VBox;
 
 /**
- * The Review page: the planned changes on the left and supporting details on the right, each scrolling independently.
+ * The Review page: the component graph at the top. Below it, the planned changes are on the left, and the selected
+ * component and supporting details are on the right, each scrolling independently.
  */
 public final class ReviewPage implements WizardPage {
-    private static final double GAP = 16;
+    private static final double GAP = 12;
     private static final KeyCombination SEARCH = KeyCombination.keyCombination("Shortcut+F");
 
     private final ReviewViewModel model;
@@ -50,7 +58,24 @@ public final class ReviewPage implements WizardPage {
         sidebar.setFocusTraversable(true);
         sidebar.setPrefWidth(414);
         sidebar.setMinWidth(334);
-        view = new DialogOverlay(new HBox(changes, sidebar));
+        ComponentGraphViewModel components = model.components();
+        ComponentGraphCard graph = new ComponentGraphCard(components, texts, id -> {
+            components.pick(id);
+            sidebar.setVvalue(0);
+        });
+        VBox.setMargin(graph, new Insets(GAP, GAP, 0, GAP));
+        VBox selection =
+                new CachingVBox(6, new ComponentHeading(components, texts), new ComponentOverview(components, texts));
+        selection.getStyleClass().add("h-card");
+        column.getChildren().addFirst(selection);
+        for (Node part : List.<Node>of(graph, selection)) {
+            part.visibleProperty().bind(components.cardsProperty().map(cards -> !cards.isEmpty()));
+            part.managedProperty().bind(part.visibleProperty());
+        }
+        HBox below = new HBox(changes, sidebar);
+        below.setPrefHeight(0);
+        VBox.setVgrow(below, Priority.ALWAYS);
+        view = new DialogOverlay(new CachingVBox(graph, below));
         model.onLeft(exports::closeScript);
         exports.scriptProperty()
                 .subscribe(state -> state.value()

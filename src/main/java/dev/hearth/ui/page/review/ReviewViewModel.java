@@ -21,6 +21,9 @@ import dev.hearth.engine.plan.PlannedChange;
 import dev.hearth.engine.state.JournalEntry;
 import dev.hearth.engine.state.UnfinishedRuns;
 import dev.hearth.port.DownloadEstimate;
+import dev.hearth.ui.componentgraph.ComponentCards;
+import dev.hearth.ui.componentgraph.ComponentGraphViewModel;
+import dev.hearth.ui.componentgraph.ComponentSteps;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.dryrun.ChangeFilter;
 import dev.hearth.ui.dryrun.ChangeLabels;
@@ -67,6 +70,10 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
     private final ObjectProperty<ChangeFilter> filter = new SimpleObjectProperty<>(ChangeFilter.ALL);
     /** The nodes that the user has allowed to reboot, for the reviewed plan. */
     private final ObjectProperty<Set<String>> rebootConsents = new SimpleObjectProperty<>(Set.of());
+
+    private final ComponentGraphViewModel components = new ComponentGraphViewModel();
+    /** The plan on the cards. It outlasts the start of a new dry run, so that the graph does not flicker. */
+    private Optional<ComponentSteps> componentSteps = Optional.empty();
 
     private Optional<ClusterSpec> reviewedSpec = Optional.empty();
     private final ChangeLabels labels;
@@ -279,6 +286,7 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
 
     @Override
     public void onPlanned(PreparedPlan prepared) {
+        componentSteps = Optional.of(new ComponentSteps(prepared));
         setState(new State(
                 Phase.RUNNING, Optional.of(prepared), DryRunResult.empty(), Optional.empty(), Optional.empty()));
     }
@@ -394,7 +402,19 @@ public final class ReviewViewModel implements PageModel, DryRunTask.Listener {
 
     private void setState(State current) {
         state.set(current);
+        if (current.phase() == Phase.NONE || current.phase() == Phase.FAILED) {
+            componentSteps = Optional.empty();
+        }
+        components.show(componentSteps
+                .map(steps -> new ComponentCards(steps, context.texts())
+                        .forReview(current.dryRun(), current.phase() == Phase.RUNNING))
+                .orElse(List.of()));
+        components.followMostUrgent();
         recompute();
+    }
+
+    ComponentGraphViewModel components() {
+        return components;
     }
 
     private void recompute() {

@@ -70,6 +70,7 @@ final class LogPane extends CachingVBox {
     private final ComboBox<Detail> level;
     private final CheckBox step = new CheckBox();
     private final TextField search = new TextField();
+    private Set<String> visibleSteps = Set.of();
     private boolean autoScroll = true;
     /** A running step that was expanded during auto-scrolling. The view then follows the end of that group. */
     private Optional<StepLogGroup> watchedGroup = Optional.empty();
@@ -223,6 +224,17 @@ final class LogPane extends CachingVBox {
         component.getSelectionModel().selectFirst();
     }
 
+    /** Shows only the lines of these steps, in place of the component filter. An empty set shows all lines. */
+    void showOnly(Set<String> stepIds) {
+        if (!stepIds.equals(visibleSteps)) {
+            visibleSteps = stepIds;
+            component.getSelectionModel().selectFirst();
+            component.setVisible(stepIds.isEmpty());
+            component.setManaged(stepIds.isEmpty());
+            applyFilter();
+        }
+    }
+
     private static <T> ComboBox<T> createDropdown(String id, Texts texts, Function<T, String> labeler) {
         ComboBox<T> box =
                 new Dropdown<>("run-log-" + id, texts.get("run.log." + id), texts.get("help.run-log-filter"), labeler);
@@ -249,7 +261,8 @@ final class LogPane extends CachingVBox {
                                 Objects.requireNonNullElse(component.getValue(), ""),
                                 detail == Detail.PROBLEMS ? LogLevel.PROBLEM : LogLevel.OUTPUT,
                                 id,
-                                search.getText()),
+                                search.getText(),
+                                visibleSteps),
                         detail == Detail.ACTIONS && search.getText().isBlank());
         scheduleScrollToEnd();
     }

@@ -10,7 +10,9 @@ import dev.hearth.ui.control.ProblemViews;
 import dev.hearth.ui.fx.Icon;
 import dev.hearth.ui.steps.StepDetail;
 import java.util.function.BooleanSupplier;
+import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
+import javafx.geometry.Insets;
 import javafx.geometry.Pos;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -24,6 +26,9 @@ import javafx.scene.layout.Region;
  * confirmation.
  */
 final class RunHeader extends CachingVBox {
+    /** Whether the selected step is on screen. If it has failed, its card has the retry buttons. */
+    private final ObservableValue<Boolean> detailShown;
+
     private final RunViewModel model;
     private final HBox confirmButtons;
     private final HBox stopButtons;
@@ -32,7 +37,13 @@ final class RunHeader extends CachingVBox {
     /** Replaces the activity text, so that the content below does not shift. */
     private final Label question = Labels.wrapping("", "h-failed", "h-small");
 
-    RunHeader(RunViewModel model, Runnable retryControl, LockTakeover lockTakeover, Runnable saveReport) {
+    RunHeader(
+            RunViewModel model,
+            Runnable retryControl,
+            LockTakeover lockTakeover,
+            Runnable saveReport,
+            ObservableValue<Boolean> detailShown) {
+        this.detailShown = detailShown;
         this.model = model;
         getStyleClass().addAll("h-card", "run-header");
         Label headline = label("run-headline", "h-title");
@@ -48,6 +59,13 @@ final class RunHeader extends CachingVBox {
         elapsed.textProperty().bind(model.elapsedProperty());
         elapsed.setMinWidth(Region.USE_PREF_SIZE);
         elapsed.setAccessibleText(text("elapsed"));
+
+        Label remaining = label("run-remaining", "h-muted", "h-small");
+        remaining.textProperty().bind(model.remainingProperty());
+        remaining.setMinWidth(Region.USE_PREF_SIZE);
+        remaining
+                .paddingProperty()
+                .bind(remaining.textProperty().map(text -> new Insets(0, 0, 0, text.isEmpty() ? 0 : 12)));
 
         stopButtons = row(
                 withHelp(button("finish", Icon.FINISH, () -> model.stop(RunEvent.CancelMode.FINISH_STEPS))),
@@ -76,15 +94,19 @@ final class RunHeader extends CachingVBox {
         bar.progressProperty().bind(model.progressProperty());
         bar.setMaxWidth(Double.MAX_VALUE);
         bar.getStyleClass().add("run-progress");
+        HBox.setHgrow(bar, Priority.ALWAYS);
+        HBox progressRow = new HBox(bar, remaining);
+        progressRow.setAlignment(Pos.CENTER_LEFT);
         Label notice = label("run-notice", "h-small");
         notice.textProperty().bind(model.noticeProperty());
         HBox noticeRow = ProblemViews.withCopyButton(
                 notice, "run-notice-copy", notice::getText, model.labels().texts());
         noticeRow.visibleProperty().bind(notice.textProperty().isNotEmpty());
         noticeRow.managedProperty().bind(noticeRow.visibleProperty());
-        getChildren().addAll(top, question, bar, activity, noticeRow);
+        getChildren().addAll(top, question, progressRow, activity, noticeRow);
         model.phaseProperty().subscribe(this::show);
         model.detailProperty().subscribe(this::updateRetryButtons);
+        detailShown.subscribe(shown -> updateRetryButtons());
     }
 
     /**
@@ -133,8 +155,8 @@ final class RunHeader extends CachingVBox {
 
     /** Shows the retry buttons unless the failure's own card shows them, so that they appear only once. */
     private void updateRetryButtons() {
-        boolean cardShown =
-                model.detailProperty().get().flatMap(StepDetail::problem).isPresent();
+        boolean cardShown = detailShown.getValue()
+                && model.detailProperty().get().flatMap(StepDetail::problem).isPresent();
         setShown(retryControl, model.phaseProperty().getValue().isStopped() && !cardShown);
     }
 

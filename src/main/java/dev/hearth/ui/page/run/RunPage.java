@@ -3,9 +3,13 @@ package dev.hearth.ui.page.run;
 
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.engine.plan.Plan;
+import dev.hearth.i18n.Texts;
+import dev.hearth.ui.componentgraph.ComponentBoard;
+import dev.hearth.ui.componentgraph.ComponentBoard.Column;
+import dev.hearth.ui.componentgraph.ComponentBoard.View;
+import dev.hearth.ui.componentgraph.ComponentOverview;
 import dev.hearth.ui.control.CachingVBox;
 import dev.hearth.ui.control.DialogOverlay;
-import dev.hearth.ui.control.ProportionalSplitPane;
 import dev.hearth.ui.fx.DelayedBusyIndicator;
 import dev.hearth.ui.fx.IncrementalWork;
 import dev.hearth.ui.fx.Ticker;
@@ -16,12 +20,14 @@ import dev.hearth.ui.hostkey.ChangedHostKeyAction;
 import dev.hearth.ui.hostkey.HostKeyDialog;
 import dev.hearth.ui.steps.StepDetail;
 import dev.hearth.ui.steps.StepDetailPane;
+import dev.hearth.ui.steps.StepList;
 import dev.hearth.ui.wizard.PageModel;
 import dev.hearth.ui.wizard.WizardPage;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javafx.beans.value.ObservableValue;
-import javafx.geometry.Orientation;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
@@ -32,17 +38,13 @@ import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Run page: the graph at the top, and the step list, the selected step and the log below it. All four are views of
- * one model.
+ * The Build page: the component graph or the step graph at the top, and the selection's overview, steps and log below
+ * it. All are views of one model.
  */
 public final class RunPage implements WizardPage {
-    /** The divider positions between list, step and log. A failure needs more space. */
-    private static final double[] NORMAL_DIVIDERS = {0.25, 0.57};
-
-    private static final double[] FAILURE_DIVIDERS = {0.25, 0.69};
-    /** The graph's share of the height, which fits all lanes of three nodes in a typical window. */
+    /** The step graph's share of the height, which fits all lanes of three nodes in a typical window. */
     private static final double GRAPH_SHARE = 0.64;
-    /** In a window shorter than this many pixels, the graph shrinks to make space for a failure. */
+    /** In a window shorter than this many pixels, the step graph shrinks to make space for a failure. */
     private static final double SHORT_WINDOW_HEIGHT = 640;
 
     private final RunViewModel model;
@@ -51,6 +53,9 @@ public final class RunPage implements WizardPage {
     private final StackPane graphContainer = new StackPane();
     private final StackPane listContainer = new StackPane();
     private final LogPane log;
+    private final Region overview;
+    private final StepDetailPane detail;
+    private final ComponentBoard board;
     private final CloseDuringRunDialog closeDialog;
     private final Ticker ticker;
     private final IncrementalWork incrementalBuild = new IncrementalWork();
@@ -58,6 +63,8 @@ public final class RunPage implements WizardPage {
     private @Nullable StepList list;
     /** Whether the current selection change comes from the user rather than from the run. */
     private boolean userSelecting;
+    /** Whether the selected step has failed. */
+    private boolean failureShown;
 
     public RunPage(
             RunViewModel model,
@@ -86,26 +93,30 @@ public final class RunPage implements WizardPage {
         Label placeholder = new Label(model.labels().texts().get("run.none"));
         placeholder.getStyleClass().add("h-muted");
         graphContainer.getChildren().add(placeholder);
-        ProportionalSplitPane below = new ProportionalSplitPane(
-                Orientation.HORIZONTAL,
-                NORMAL_DIVIDERS,
-                card(listContainer),
-                card(new StepDetailPane(
-                        model.detailProperty(),
-                        model.labels(),
-                        () -> List.of(new FailureActionsPane(
-                                model, diagnosis, diagnosisState, lockTakeover, newHostKeys, retry, report)))),
-                card(log));
-        ProportionalSplitPane split = new ProportionalSplitPane(
-                Orientation.VERTICAL, new double[] {GRAPH_SHARE}, card(graphContainer), below);
-        VBox.setVgrow(split, Priority.ALWAYS);
+        Texts texts = model.labels().texts();
+        overview = new ComponentOverview(model.components(), texts).inScrollPane();
+        detail = new StepDetailPane(
+                model.detailProperty(),
+                model.labels(),
+                () -> List.of(new FailureActionsPane(
+                        model, diagnosis, diagnosisState, lockTakeover, newHostKeys, retry, report)));
+        board = new ComponentBoard(
+                model.components(),
+                texts,
+                model::selectComponent,
+                graphContainer,
+                List.of(View.OVERVIEW, View.STEPS, View.LOG),
+                List.of(listContainer, detail, overview, log));
+        VBox.setVgrow(board, Priority.ALWAYS);
         model.detailProperty()
-                .map(detail -> detail.flatMap(StepDetail::problem).isPresent())
-                .subscribe(failed -> {
-                    below.setDefaultPositions(failed ? FAILURE_DIVIDERS : NORMAL_DIVIDERS);
-                    split.setDefaultPositions(failed && root.getHeight() < SHORT_WINDOW_HEIGHT ? 0.42 : GRAPH_SHARE);
-                });
-        root.getChildren().addAll(new RunHeader(model, retry, lockTakeover, report), split);
+                .map(selected -> selected.flatMap(StepDetail::problem).isPresent())
+                .subscribe(this::onFailureSelected);
+        board.viewProperty().subscribe(() -> {
+            arrangePane();
+            filterByComponent();
+        });
+        model.components().selectedIdProperty().subscribe(this::filterByComponent);
+        root.getChildren().addAll(new RunHeader(model, retry, lockTakeover, report, detail.visibleProperty()), board);
         reports.previewProperty()
                 .subscribe(preview -> preview.ifPresentOrElse(
                         previewed -> view.show(RunReportDialog.of(previewed, reports)), view::hide));
@@ -122,22 +133,68 @@ public final class RunPage implements WizardPage {
         model.phaseProperty().subscribe(phase -> ticker.setRunning(phase.isRunning()));
     }
 
-    private static Region card(Region content) {
-        StackPane card = new StackPane(content);
-        card.getStyleClass().addAll("h-card", "run-card");
-        return card;
+    private void onFailureSelected(boolean failed) {
+        failureShown = failed;
+        board.setStepGraphShare(failed && root.getHeight() < SHORT_WINDOW_HEIGHT ? 0.42 : GRAPH_SHARE);
+        if (failed && board.viewProperty().getValue() == View.LOG) {
+            board.showTab(View.OVERVIEW);
+        }
+        arrangePane();
+    }
+
+    /** Chooses the pane's columns. A failure gets more of the width, and all of it on the Overview tab. */
+    private void arrangePane() {
+        switch (board.viewProperty().getValue()) {
+            case OVERVIEW -> {
+                if (failureShown) {
+                    board.setColumns(new Column(detail, 100));
+                } else {
+                    board.setColumns(new Column(detail, 50), new Column(overview, 50));
+                }
+            }
+            case STEPS -> board.setColumns(new Column(listContainer, 40), new Column(detail, 60));
+            case LOG -> board.setColumns(new Column(log, 100));
+            case ALL_STEPS ->
+                board.setColumns(
+                        new Column(listContainer, 25),
+                        new Column(detail, failureShown ? 44 : 32),
+                        new Column(log, failureShown ? 31 : 43));
+        }
+    }
+
+    /** Limits the step list and the log to the selected component, unless all steps are shown. */
+    private void filterByComponent() {
+        StepList steps = list;
+        if (steps == null) {
+            return;
+        }
+        boolean all = board.viewProperty().getValue() == View.ALL_STEPS;
+        steps.showOnly(ordinal -> all || model.isInSelectedComponent(ordinal));
+        if (!userSelecting) {
+            steps.follow(model.selectedProperty().get());
+        }
+        log.showOnly(model.steps().filter(plan -> !all).stream()
+                .flatMap(plan -> IntStream.range(0, plan.size())
+                        .filter(model::isInSelectedComponent)
+                        .mapToObj(ordinal -> plan.info(ordinal).id().value()))
+                .collect(Collectors.toSet()));
     }
 
     /** Builds the graph and the list in separate events, because each is slow for a large plan. */
     private void show(Plan plan) {
         graph = null;
         list = null;
+        // The rows of the old list refer to steps that the new plan may not have.
+        listContainer.getChildren().clear();
         incrementalBuild.restart(() -> {
             GraphModel graphModel = GraphModel.of(plan);
             incrementalBuild.enqueue(() -> {
                 GraphView graphView = new GraphView(graphModel, plan, model.labels(), new LaneLayout());
-                incrementalBuild.enqueue(
-                        () -> show(plan, graphModel, graphView, new StepList(model, graphModel, plan, this::pick)));
+                incrementalBuild.enqueue(() -> show(
+                        plan,
+                        graphModel,
+                        graphView,
+                        new StepList(model.labels(), model::step, graphModel, plan, this::pick)));
             });
         });
     }
@@ -153,6 +210,7 @@ public final class RunPage implements WizardPage {
         graphContainer.getChildren().setAll(graphView);
         listContainer.getChildren().setAll(steps);
         log.show(graphModel);
+        filterByComponent();
         select(model.selectedProperty().get());
     }
 
@@ -207,7 +265,9 @@ public final class RunPage implements WizardPage {
     @Override
     public void focusFirst() {
         incrementalBuild.runWhenDone(() -> {
-            if (list != null) {
+            if (board.viewProperty().getValue() != View.ALL_STEPS) {
+                board.focusSelectedCard();
+            } else if (list != null) {
                 list.requestFocus();
             }
         });

@@ -5,6 +5,7 @@ import dev.hearth.application.run.ActiveRun;
 import dev.hearth.application.run.OperationType;
 import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.application.run.RunPlan;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -17,6 +18,9 @@ import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.ProblemText;
 import dev.hearth.i18n.Texts;
 import dev.hearth.port.SecretStore;
+import dev.hearth.ui.componentgraph.ComponentCards;
+import dev.hearth.ui.componentgraph.ComponentGraphViewModel;
+import dev.hearth.ui.componentgraph.ComponentSteps;
 import dev.hearth.ui.draft.DraftModel;
 import dev.hearth.ui.graph.PlanLabels;
 import dev.hearth.ui.steps.StepDetail;
@@ -34,6 +38,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ObjectProperty;
@@ -63,6 +68,7 @@ public final class RunViewModel implements PageModel {
     private final DoubleProperty progress = new SimpleDoubleProperty();
     private final StringProperty headline = new SimpleStringProperty("");
     private final StringProperty elapsed = new SimpleStringProperty("0:00");
+    private final StringProperty remaining = new SimpleStringProperty("");
     private final StringProperty activity = new SimpleStringProperty("");
     private final StringProperty notice = new SimpleStringProperty("");
     private final IntegerProperty selected = new SimpleIntegerProperty(-1);
@@ -74,6 +80,10 @@ public final class RunViewModel implements PageModel {
     private final LogModel log = new LogModel();
     private final List<StepStatusListener> listeners = new ArrayList<>();
     private final List<Runnable> endCallbacks = new ArrayList<>();
+    private final ComponentGraphViewModel components = new ComponentGraphViewModel();
+    /** Empty for an operation without components. */
+    private Optional<ComponentSteps> componentSteps = Optional.empty();
+
     private @Nullable RunState state;
     private @Nullable ActiveRun running;
     private Optional<Problem> liveLockHolder = Optional.empty();
@@ -183,10 +193,25 @@ public final class RunViewModel implements PageModel {
         if (!Optional.of(prepared).equals(plan.get())) {
             progress.set(0);
             log.clear();
-            state = RunState.of(prepared.plan());
-            selected.set(-1);
-            plan.set(Optional.of(prepared));
+            setPlan(prepared);
         }
+    }
+
+    private void setPlan(PreparedPlan prepared) {
+        RunState initial = RunState.of(prepared.plan());
+        state = initial;
+        selected.set(-1);
+        componentSteps = prepared.components().isEmpty() ? Optional.empty() : Optional.of(new ComponentSteps(prepared));
+        plan.set(Optional.of(prepared));
+        updateComponents(initial);
+    }
+
+    private void updateComponents(RunState run) {
+        components.show(componentSteps
+                .map(steps -> new ComponentCards(steps, labels.texts()).forRun(run))
+                .orElse(List.of()));
+        componentSteps.ifPresent(
+                steps -> components.follow(selected.get() < 0 ? ComponentId.K3S : steps.ownerOf(selected.get())));
     }
 
     /** Starts a run of this plan. Work done by an earlier run is detected as up to date. */
@@ -198,6 +223,7 @@ public final class RunViewModel implements PageModel {
     /** Starts the run and returns whether it started. A refused start keeps the state of the previous run. */
     private boolean start(PreparedPlan prepared) {
         autoSelect = true;
+        components.resumeFollowing();
         notice.set("");
         int startedGeneration = ++generation;
         RunState before = state;
@@ -249,26 +275,58 @@ public final class RunViewModel implements PageModel {
         }
     }
 
-    /** Selects the first failure in any case. Otherwise selects the newest running step, until the user selects one. */
+    /**
+     * Selects the first failure in any case. Otherwise selects the newest running step, until the user selects one. If
+     * the user has picked a component, only its steps are considered.
+     */
     private void updateSelection(RunState before, RunState after, Set<Integer> affectedSteps) {
         OptionalInt failed = before.count(StepStatus.FAILED) > 0
                 ? OptionalInt.empty()
                 : affectedSteps.stream()
                         .mapToInt(ordinal -> ordinal)
-                        .filter(ordinal -> after.status(ordinal) == StepStatus.FAILED)
+                        .filter(ordinal -> after.status(ordinal) == StepStatus.FAILED && isFollowed(ordinal))
                         .findFirst();
         if (failed.isPresent()) {
             autoSelect = false;
+            components.resumeFollowing();
             selected.set(failed.getAsInt());
-        } else if (autoSelect
-                && (selected.get() < 0 || !after.status(selected.get()).isRunning())) {
-            int[] runningSteps = after.running();
-            if (runningSteps.length > 0) {
-                selected.set(runningSteps[runningSteps.length - 1]);
-            } else if (selected.get() < 0) {
-                affectedSteps.stream().reduce((first, last) -> last).ifPresent(selected::set);
+        } else if (autoSelect) {
+            int current = selected.get();
+            // A long background step, such as an image pull, must not keep the selection from a later component.
+            OptionalInt next = IntStream.of(after.running())
+                    .filter(this::isFollowed)
+                    .filter(ordinal ->
+                            current < 0 || !after.status(current).isRunning() || isInLaterComponent(ordinal, current))
+                    .max();
+            if (next.isPresent()) {
+                selected.set(next.getAsInt());
+            } else if (current < 0) {
+                affectedSteps.stream()
+                        .filter(this::isFollowed)
+                        .reduce((first, last) -> last)
+                        .ifPresent(selected::set);
             }
         }
+    }
+
+    private boolean isFollowed(int ordinal) {
+        return !components.isPicked()
+                || (!autoSelect && components.allStepsProperty().get())
+                || isInSelectedComponent(ordinal);
+    }
+
+    private boolean isInLaterComponent(int ordinal, int other) {
+        return componentSteps
+                .filter(steps -> steps.installPosition(ordinal) > steps.installPosition(other))
+                .isPresent();
+    }
+
+    /** Returns whether the step belongs to the selected component. Without components, every step does. */
+    boolean isInSelectedComponent(int ordinal) {
+        return componentSteps
+                .map(steps -> steps.ownerOf(ordinal)
+                        .equals(components.selectedIdProperty().getValue()))
+                .orElse(true);
     }
 
     /** Updates the displayed values. Also called once a second during a run, because times change without an event. */
@@ -279,6 +337,14 @@ public final class RunViewModel implements PageModel {
         }
         Instant instant = clock.instant();
         elapsed.set(PlanLabels.formatDuration(run.elapsedAt(instant)));
+        // In an existing cluster most steps turn out to have nothing to do, so their durations predict nothing.
+        remaining.set(
+                phase.get() == RunPhase.RUNNING && operation() == OperationType.BUILD
+                        ? RemainingTime.estimate(run, instant)
+                                .map(left -> RemainingTime.format(left, labels.texts()))
+                                .orElse("")
+                        : "");
+        updateComponents(run);
         progress.set(Math.max(progress.get(), run.progress()));
         StepDetailFactory details = new StepDetailFactory(run.plan(), labels, liveLockHolder);
         detail.set(
@@ -296,8 +362,24 @@ public final class RunViewModel implements PageModel {
     /** Selects a step for the user and ends automatic selection. */
     public void select(int ordinal) {
         autoSelect = false;
+        componentSteps.ifPresent(steps -> components.pick(steps.ownerOf(ordinal)));
         selected.set(ordinal);
         tick();
+    }
+
+    /** Selects a component for the user. The selected step then follows the run within that component. */
+    void selectComponent(ComponentId id) {
+        componentSteps.ifPresent(steps -> {
+            int relevant = steps.mostRelevantStep(id, this::step);
+            autoSelect = relevant < 0 || status(relevant) != StepStatus.FAILED;
+            components.pick(id);
+            selected.set(relevant);
+            tick();
+        });
+    }
+
+    ComponentGraphViewModel components() {
+        return components;
     }
 
     public void stop(RunEvent.CancelMode cancel) {
@@ -312,9 +394,7 @@ public final class RunViewModel implements PageModel {
     boolean resumeWith(PreparedPlan extendedPlan) {
         boolean started = start(extendedPlan);
         if (started) {
-            state = RunState.of(extendedPlan.plan());
-            selected.set(-1);
-            plan.set(Optional.of(extendedPlan));
+            setPlan(extendedPlan);
             tick();
         }
         return started;
@@ -426,6 +506,11 @@ public final class RunViewModel implements PageModel {
 
     StringProperty elapsedProperty() {
         return elapsed;
+    }
+
+    /** The estimated time remaining, or an empty string if there is no basis for an estimate. */
+    StringProperty remainingProperty() {
+        return remaining;
     }
 
     /** The current activity, or the outcome. */

@@ -387,7 +387,8 @@ final class FakeMonitoredCluster {
                         new Releases.KubeVip(kubeVip, current.kubeVip().image()),
                         current.components()),
                 prepared.plan(),
-                prepared.operation());
+                prepared.operation(),
+                prepared.components());
     }
 
     private PreparedPlan planBuild() throws ProblemException {

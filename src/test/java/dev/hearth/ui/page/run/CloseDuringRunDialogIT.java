@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Alert;
 import javafx.scene.control.Button;
 import javafx.scene.control.Labeled;
@@ -76,7 +77,8 @@ class CloseDuringRunDialogIT {
                     running,
                     () -> {},
                     new ViewModelFactory(scenario.adapters()).lockTakeover(running, Runnable::run, Runnable::run),
-                    () -> {});
+                    () -> {},
+                    new SimpleBooleanProperty(true));
             ((StackPane) stage.getScene().getRoot()).getChildren().setAll(shown);
             ((Button) shown.lookup("#run-stop")).fire();
             return shown;

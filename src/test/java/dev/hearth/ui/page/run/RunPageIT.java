@@ -12,6 +12,7 @@ import dev.hearth.i18n.HearthVersion;
 import dev.hearth.i18n.Texts;
 import dev.hearth.ui.fx.Theme;
 import dev.hearth.ui.graph.GraphModel;
+import dev.hearth.ui.steps.StepList;
 import dev.hearth.ui.testing.AccessibilityCheck;
 import dev.hearth.ui.testing.ClippingCheck;
 import dev.hearth.ui.testing.FakeDesktopIntegration;

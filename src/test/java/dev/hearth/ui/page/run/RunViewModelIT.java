@@ -8,7 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearth.application.run.LogLevel;
 import dev.hearth.application.run.LogLine;
 import dev.hearth.application.run.OperationType;
+import dev.hearth.application.run.PreparedPlan;
 import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.cluster.StepNames;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.message.Evidence;
 import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.message.StepFact;
@@ -20,10 +23,12 @@ import dev.hearth.engine.plan.StepId;
 import dev.hearth.engine.state.RunEvent;
 import dev.hearth.engine.state.StepStatus;
 import dev.hearth.i18n.Texts;
+import dev.hearth.ui.componentgraph.ComponentPlans;
 import dev.hearth.ui.steps.StepDetail;
 import dev.hearth.ui.steps.StepDetail.Fact;
 import dev.hearth.ui.window.ViewModelFactory;
 import dev.hearth.ui.wizard.PageModel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import javafx.beans.value.ObservableValue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +72,48 @@ class RunViewModelIT {
         scenario.end(RunEvent.Outcome.READY);
         model.onEnter();
         assertEquals(1, scenario.startedModes.size(), "coming back from Done starts nothing");
+    }
+
+    @Test
+    void selectionFollowsRunningComponentUntilUserPicksOne() {
+        PreparedPlan prepared = ComponentPlans.fullPlatform();
+        scenario.draft.preparedProperty().set(Optional.of(prepared));
+        model.onEnter();
+        ObservableValue<ComponentId> selected = model.components().selectedIdProperty();
+        scenario.emit(new RunEvent.StepProbing(StepId.of("node1/pull-images")));
+        assertEquals(ComponentId.K3S, selected.getValue());
+        scenario.emit(new RunEvent.StepProbing(StepId.of(StepNames.TRAEFIK_ADDRESS)));
+        assertEquals(ComponentId.TRAEFIK, selected.getValue(), "the image pull does not keep the selection");
+
+        model.selectComponent(ComponentId.KUBE_VIP);
+        scenario.emit(new RunEvent.StepProbing(StepId.of(StepNames.VIP))).failStep(StepNames.TRAEFIK_ADDRESS);
+        assertEquals(ComponentId.KUBE_VIP, selected.getValue());
+        assertEquals(
+                StepNames.VIP,
+                prepared.plan().info(model.selectedProperty().get()).id().value());
+
+        model.selectComponent(ComponentId.TRAEFIK);
+        assertTrue(model.detailProperty().get().orElseThrow().problem().isPresent());
+    }
+
+    @Test
+    void estimatesRemainingTimeUnlessStalled() {
+        model.onEnter();
+        scenario.start();
+        Duration atStart =
+                RemainingTime.estimate(scenario.state(), scenario.now()).orElseThrow();
+        scenario.runUntilJoins().startJoin("node2/join-server", 1);
+        assertTrue(RemainingTime.estimate(scenario.state(), scenario.now())
+                        .orElseThrow()
+                        .compareTo(atStart)
+                < 0);
+        assertTrue(model.remainingProperty().get().endsWith("min left"));
+
+        scenario.pollStep(
+                "node2/join-server",
+                2,
+                Problem.blocking(ProblemCode.IMAGE_UNREACHABLE, Map.of("image", "pause", "node", "node2")));
+        assertEquals("", model.remainingProperty().get());
     }
 
     @Test
@@ -350,7 +398,7 @@ class RunViewModelIT {
         scenario.runUntilJoins().startJoin("node2/join-server", 1);
         model.select(scenario.ordinal("node2/join-server"));
         String after = fact(model.detailProperty().get().orElseThrow(), "after");
-        assertTrue(after.contains("It is: as planned"), after);
+        assertTrue(after.contains("Satisfied: as planned"), after);
     }
 
     @Test

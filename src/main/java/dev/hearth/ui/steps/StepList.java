@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package dev.hearth.ui.page.run;
+package dev.hearth.ui.steps;
 
 import dev.hearth.engine.plan.Plan;
+import dev.hearth.engine.state.StepState;
 import dev.hearth.engine.state.StepStatus;
+import dev.hearth.i18n.ProblemText;
 import dev.hearth.ui.fx.LazyTooltip;
 import dev.hearth.ui.fx.UiThread;
 import dev.hearth.ui.graph.GraphModel;
@@ -13,6 +15,8 @@ import dev.hearth.ui.graph.StepGroup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import javafx.css.PseudoClass;
 import javafx.event.EventTarget;
 import javafx.scene.Node;
@@ -31,11 +35,12 @@ import org.jspecify.annotations.Nullable;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** Lists the same groups and steps as the graph, for keyboard use, screen readers and reading. */
-final class StepList extends TreeView<StepList.Item> {
+public final class StepList extends TreeView<StepList.Item> {
     /** Minimum width in pixels at which text is shown beside a step's name. */
     private static final double MIN_WIDTH_FOR_SIDE_TEXT = 190;
 
-    private final RunViewModel model;
+    private final PlanLabels labels;
+    private final IntFunction<StepState> states;
     private final List<TreeItem<Item>> groups = new ArrayList<>();
     private final List<TreeItem<Item>> steps = new ArrayList<>();
     private final List<Cell> cells = new ArrayList<>();
@@ -54,7 +59,7 @@ final class StepList extends TreeView<StepList.Item> {
      *
      * @param step the ordinal, or -1 for a group's row
      */
-    record Item(StepGroup group, int step, String title) {}
+    public record Item(StepGroup group, int step, String title) {}
 
     /**
      * The current state of a row.
@@ -68,12 +73,13 @@ final class StepList extends TreeView<StepList.Item> {
     /**
      * Creates the list.
      *
+     * @param states returns the current state of a step by ordinal
      * @param onPick receives the ordinal of the step that the user selected here
      */
-    StepList(RunViewModel model, GraphModel graph, Plan plan, IntConsumer onPick) {
-        this.model = model;
+    public StepList(PlanLabels labels, IntFunction<StepState> states, GraphModel graph, Plan plan, IntConsumer onPick) {
+        this.labels = labels;
+        this.states = states;
         this.graph = graph;
-        PlanLabels labels = model.labels();
         setId("run-steps");
         getStyleClass().addAll("dense", "run-steps");
         setAccessibleText(labels.texts().get("run.steps"));
@@ -111,7 +117,29 @@ final class StepList extends TreeView<StepList.Item> {
         return target instanceof Node node && (node instanceof ScrollBar || isOnScrollBar(node.getParent()));
     }
 
-    void onStepChanged(int ordinal) {
+    /** Lists only the groups that have a matching step. */
+    public void showOnly(IntPredicate matches) {
+        List<TreeItem<Item>> matching = groups.stream()
+                .filter(group -> group.getValue().group().steps().stream().anyMatch(matches::test))
+                .toList();
+        if (!matching.equals(getRoot().getChildren())) {
+            boolean wasSyncing = syncing;
+            syncing = true;
+            getSelectionModel().clearSelection();
+            getRoot().getChildren().setAll(matching);
+            syncing = wasSyncing;
+            userScrolled = false;
+        }
+    }
+
+    private String stallCause(int step) {
+        return states.apply(step)
+                .currentSuspectedCause()
+                .map(problem -> ProblemText.of(problem, labels.texts()).title())
+                .orElse("");
+    }
+
+    public void onStepChanged(int ordinal) {
         StepGroup group = graph.groupOf(ordinal);
         for (Cell cell : cells) {
             Item value = cell.getItem();
@@ -127,32 +155,32 @@ final class StepList extends TreeView<StepList.Item> {
         int step = value.step();
         if (step < 0) {
             StepGroup group = value.group();
-            GroupState state =
-                    GroupState.of(group.steps().stream().map(model::status).toList());
+            GroupState state = GroupState.of(group.steps().stream()
+                    .map(each -> states.apply(each).status())
+                    .toList());
             return new Row(
                     state.status(),
-                    group.steps().stream()
-                            .anyMatch(each -> !model.hindranceTitle(each).isEmpty()),
+                    group.steps().stream().anyMatch(each -> !stallCause(each).isEmpty()),
                     state.ready() + "/" + state.total(),
                     "");
         }
-        StepStatus status = model.status(step);
+        StepStatus status = states.apply(step).status();
         String side = status.isReady()
-                ? model.step(step).duration().map(PlanLabels::formatDuration).orElse("")
-                : status == StepStatus.WAITING ? "" : model.labels().status(status);
-        String cause = model.hindranceTitle(step);
+                ? states.apply(step).duration().map(PlanLabels::formatDuration).orElse("")
+                : status == StepStatus.WAITING ? "" : labels.status(status);
+        String cause = stallCause(step);
         return new Row(
                 status,
                 !cause.isEmpty(),
-                cause.isEmpty() ? side : model.labels().stalledShort(),
-                cause.isEmpty() ? "" : model.labels().stalled(cause));
+                cause.isEmpty() ? side : labels.stalledShort(),
+                cause.isEmpty() ? "" : labels.stalled(cause));
     }
 
     /**
      * Selects and reveals a step that the user selected elsewhere, without notifying the model. A step selected in this
      * list is already visible.
      */
-    void show(int ordinal) {
+    public void show(int ordinal) {
         if (!syncing) {
             userScrolled = false;
             follow(ordinal);
@@ -160,11 +188,14 @@ final class StepList extends TreeView<StepList.Item> {
     }
 
     /** Like {@link #show}, for an automatic selection. If the user has scrolled, the position is kept. */
-    void follow(int ordinal) {
+    public void follow(int ordinal) {
         if (ordinal < 0) {
             return;
         }
         TreeItem<Item> group = groups.get(graph.groupOf(ordinal).index());
+        if (!getRoot().getChildren().contains(group)) {
+            return;
+        }
         syncing = true;
         group.setExpanded(group.isExpanded() || !userScrolled);
         getSelectionModel().select(getRow(group.isExpanded() ? steps.get(ordinal) : group));
@@ -245,7 +276,7 @@ final class StepList extends TreeView<StepList.Item> {
                             : shown.stallReason());
             title.setText(value.title());
             side.setText(shown.side());
-            setAccessibleText(value.title() + ", " + model.labels().status(shown.status()) + ", "
+            setAccessibleText(value.title() + ", " + labels.status(shown.status()) + ", "
                     + (shown.stallReason().isEmpty() ? shown.side() : shown.stallReason()));
         }
     }

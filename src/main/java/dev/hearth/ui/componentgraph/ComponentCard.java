@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.componentgraph;
+
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.component.ComponentInfo;
+import dev.hearth.domain.problem.Problem;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Everything that the graph and its pane show about one component.
+ *
+ * @param version empty if it is unknown
+ * @param keyFigure the one fact shown on the card; may be empty
+ * @param progress the share of its steps that a run has completed, from 0 to 1
+ * @param drift empty on pages that do not report drift
+ * @param nodes the cluster's nodes for k3s, otherwise empty
+ * @param problems the problems that a health check or a dry run found
+ * @param pendingSteps the titles of the steps that a dry run found to have work to do
+ */
+public record ComponentCard(
+        ComponentInfo info,
+        ComponentState state,
+        String version,
+        String keyFigure,
+        double progress,
+        Optional<Drift> drift,
+        List<NodeRow> nodes,
+        List<Problem> problems,
+        List<String> pendingSteps) {
+    public ComponentCard {
+        nodes = List.copyOf(nodes);
+        problems = List.copyOf(problems);
+        pendingSteps = List.copyOf(pendingSteps);
+    }
+
+    public ComponentId id() {
+        return info.id();
+    }
+
+    /** Whether the component matches the plan. */
+    public enum Drift {
+        IN_SYNC,
+        DRIFTED,
+        NOT_CHECKED;
+
+        String textKey() {
+            return "components.drift." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    /** A node on the k3s card. */
+    public record NodeRow(String name, ComponentState state) {}
+}

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.componentgraph;
+
+import java.util.Locale;
+
+/** The state shown on a card or on a node's row. */
+public enum ComponentState {
+    // Dry run.
+    NOT_CHECKED,
+    CHECKING,
+    PLANNED,
+    UP_TO_DATE,
+    BLOCKED,
+
+    // Run.
+    WAITING,
+    INSTALLING,
+    UPDATING,
+    STALLED,
+    INSTALLED,
+    /** The run ended after some of the component's steps had been applied. */
+    INCOMPLETE,
+    FAILED,
+
+    // Health.
+    HEALTHY,
+    DEGRADED,
+    DOWN,
+    UNKNOWN,
+    READY,
+    NOT_READY;
+
+    /** Returns whether a run is working on the component. */
+    boolean isInProgress() {
+        return this == INSTALLING || this == UPDATING || this == STALLED;
+    }
+
+    String textKey() {
+        return "components.state." + name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.ui.componentgraph;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentDependency;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.network.AddressRange;
+import dev.hearth.domain.platform.GitTarget;
+import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.i18n.Texts;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks up the texts of a component. A text that a component does not define is empty. */
+record ComponentTexts(Texts texts) {
+    String name(ComponentId id) {
+        return texts.has(id.nameKey()) ? texts.get(id.nameKey()) : id.value();
+    }
+
+    String purpose(ComponentId id) {
+        return optional("purpose." + id, Map.of());
+    }
+
+    /** Returns what breaks without the component. */
+    String impact(ComponentId id) {
+        return optional("impact." + id, Map.of());
+    }
+
+    /** Returns the one or two words on the dependency's arrow. */
+    String edgeLabel(ComponentDependency dependency) {
+        return optional(dependency.reasonKey() + ".label", Map.of());
+    }
+
+    /** Returns the setting that best identifies the component in this plan. */
+    String plannedFigure(ComponentId id, ClusterSpec spec) {
+        PlatformSpec platform = spec.platform();
+        String variant = "";
+        if (id.equals(ComponentId.K3S) && spec.nodes().size() == 1) {
+            variant = ".one";
+        } else if (id.equals(ComponentId.ARGO_CD) && platform != null && platform.git() instanceof GitTarget.None) {
+            variant = ".no-git";
+        }
+        return optional(
+                "figure." + id + variant,
+                Map.of(
+                        "nodes", String.valueOf(spec.nodes().size()),
+                        "vip", spec.addresses().vip().toString(),
+                        "pool", abbreviate(spec.addresses().pool()),
+                        "ingress", spec.addresses().traefik().toString(),
+                        "wildcard", platform == null ? "" : platform.wildcard()));
+    }
+
+    /** Writes a range within one /24 as {@code 192.168.5.201-220}. */
+    private static String abbreviate(AddressRange range) {
+        String first = range.first().toString();
+        String last = range.last().toString();
+        String prefix = first.substring(0, first.lastIndexOf('.') + 1);
+        return !first.equals(last) && last.startsWith(prefix)
+                ? first + "-" + last.substring(prefix.length())
+                : range.toString();
+    }
+
+    /** Returns the card as one line for a screen reader. */
+    String describe(ComponentCard card) {
+        Stream<String> summary = Stream.of(
+                name(card.id()),
+                texts.get(card.state().textKey()),
+                card.drift().map(drift -> texts.get(drift.textKey())).orElse(""),
+                card.version(),
+                card.keyFigure());
+        Stream<String> nodes = card.nodes().stream()
+                .map(node -> node.name() + " " + texts.get(node.state().textKey()));
+        return Stream.concat(summary, nodes).filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
+    }
+
+    private String optional(String key, Map<String, String> values) {
+        return texts.has(key) ? texts.get(key, values) : "";
+    }
+}
