@@ -133,9 +133,7 @@ class PracticeCommandIT {
                 ExitCodes.CHANGES,
                 run("plan", plan.toString(), "--secrets", secrets.toString(), "--accept-new-host-keys"),
                 err::toString);
-        assertTrue(
-                out.toString().contains("1 certificate for the set home.example.com, *.home.example.com"),
-                out::toString);
+        assertTrue(out.toString().contains("1 certificate for home.example.com, *.home.example.com"), out::toString);
         assertTrue(out.toString().contains("5 certificates for this exact set of names in 7 days"), out::toString);
         assertEquals(ExitCodes.OK, run("apply", plan.toString(), "--secrets", secrets.toString()), err::toString);
         out.getBuffer().setLength(0);
@@ -143,7 +141,7 @@ class PracticeCommandIT {
         assertTrue(
                 out.toString()
                         .contains(
-                                "Let's Encrypt is not asked, the one that stands is kept (Certificate traefik/wildcard"),
+                                "No request to Let's Encrypt. The existing certificate is kept (Certificate traefik/wildcard"),
                 out::toString);
     }
 
