@@ -95,7 +95,7 @@ final class ComponentCardView extends CachingVBox {
             String count = String.valueOf(shownNodes.size() - listed.size());
             nodes.getChildren()
                     .add(Labels.wrapping(
-                            texts.texts().get("components.more-nodes", Map.of("count", count)), "component-version"));
+                            texts.texts().get("components.more", Map.of("count", count)), "component-version"));
         }
     }
 

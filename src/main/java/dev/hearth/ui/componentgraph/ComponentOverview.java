@@ -27,6 +27,9 @@ import javafx.scene.layout.VBox;
 
 /** Describes the selected component: its problems, its purpose, what it needs and what breaks without it. */
 public final class ComponentOverview extends CachingVBox {
+    /** Longer lists are shortened, so that they do not push the rest of the page out of view. */
+    private static final int MAX_STEP_LINES = 6;
+
     private final ComponentTexts componentTexts;
     private final Texts texts;
     private final ObjectProperty<ComponentId> idOfShown = new SimpleObjectProperty<>(ComponentId.K3S);
@@ -72,7 +75,7 @@ public final class ComponentOverview extends CachingVBox {
         }
         boolean drifted = content.drift().equals(Optional.of(Drift.DRIFTED));
         if (drifted) {
-            addSection(texts.get("components.section.drifted"), String.join("\n", content.pendingSteps()));
+            addSteps(texts.get("components.section.drifted"), content.pendingSteps());
         }
         getChildren().add(Labels.wrapping(componentTexts.purpose(id), "run-fact"));
         for (ComponentDependency dependency : content.info().dependencies()) {
@@ -83,7 +86,7 @@ public final class ComponentOverview extends CachingVBox {
         }
         addSection(texts.get("components.section.impact"), componentTexts.impact(id));
         if (!drifted) {
-            addSection(texts.get("components.section.steps"), String.join(" · ", content.pendingSteps()));
+            addSteps(texts.get("components.section.steps"), content.pendingSteps());
             content.drift()
                     .ifPresent(drift -> addSection(texts.get("components.section.drift"), texts.get(drift.textKey())));
         }
@@ -107,6 +110,20 @@ public final class ComponentOverview extends CachingVBox {
         card.getChildren().add(Labels.wrapping(text.fix(), "h-medium"));
         card.getStyleClass().addAll("component-problem", blocking ? "run-problem" : "run-hint");
         return card;
+    }
+
+    private void addSteps(String heading, List<String> titles) {
+        if (titles.isEmpty()) {
+            return;
+        }
+        int listed = titles.size() <= MAX_STEP_LINES ? titles.size() : MAX_STEP_LINES - 1;
+        VBox section = new CachingVBox(1, Labels.wrapping(heading, "run-fact-name"));
+        titles.subList(0, listed).forEach(title -> section.getChildren().add(Labels.wrapping(title, "run-fact")));
+        if (listed < titles.size()) {
+            String more = texts.get("components.more", Map.of("count", String.valueOf(titles.size() - listed)));
+            section.getChildren().add(Labels.wrapping(more, "h-muted", "h-small"));
+        }
+        getChildren().add(section);
     }
 
     private void addSection(String heading, String text) {
