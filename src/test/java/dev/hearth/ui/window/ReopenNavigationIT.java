@@ -138,8 +138,8 @@ class ReopenNavigationIT {
         assertEquals(
                 List.of(
                         "The gateway is outside the subnet",
-                        "The DHCP range and the pool overlap",
-                        "The shared address and node2 overlap"),
+                        "IP conflict: the DHCP range and the MetalLB pool overlap",
+                        "IP conflict: the virtual IP and node2 overlap"),
                 Fx.get(() -> count.getItems().stream().map(MenuItem::getText).toList()));
         List<String> fields = new ArrayList<>();
         for (MenuItem item : Fx.get(() -> List.copyOf(count.getItems()))) {
