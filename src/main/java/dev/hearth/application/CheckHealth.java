@@ -23,7 +23,7 @@ public class CheckHealth {
 
     /** Returns the current health, for callers that also run a dry run, which reports the causes. */
     public ClusterHealth check(ClusterSpec spec) throws ProblemException, InterruptedException {
-        return ClusterHealthCheck.checkLeniently(spec, ports.forSteps(spec), ports.now());
+        return newCheck(spec).checkLeniently();
     }
 
     /**
@@ -31,7 +31,7 @@ public class CheckHealth {
      * cause is thrown as a problem.
      */
     public ClusterHealth checkStrictly(ClusterSpec spec) throws ProblemException, InterruptedException {
-        return ClusterHealthCheck.check(spec, ports.forSteps(spec), ports.now());
+        return newCheck(spec).check();
     }
 
     /**
@@ -45,5 +45,11 @@ public class CheckHealth {
     /** Stores a result for the cluster list, which does not contact any machine. */
     public void saveResult(String cluster, LastHealthCheck result) {
         clusters.recordHealthCheck(cluster, result);
+    }
+
+    /** The health must not depend on the plan's mirror being reachable. */
+    private ClusterHealthCheck newCheck(ClusterSpec spec) throws ProblemException, InterruptedException {
+        return new ClusterHealthCheck(
+                Components.ALL, spec, ports.upstreamReleases(spec.name()), ports.forSteps(spec), ports.now());
     }
 }

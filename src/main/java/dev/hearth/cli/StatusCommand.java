@@ -47,8 +47,12 @@ final class StatusCommand extends Subcommand {
         ClusterSpec spec =
                 steps ? plans.load(input, PlanLoader.RequiredSecrets.DRY_RUN) : loadForApiAccess(plans, access);
         ClusterHealth health = steps ? checkHealth.check(spec) : checkHealth.checkStrictly(spec);
+        ComponentHealthReport components = new ComponentHealthReport(health, terminal.texts());
         if (!terminal.isJson()) {
-            HealthText.describe(health, spec, terminal.texts()).forEach(terminal::printLine);
+            HealthText.describeAvailability(health, spec, terminal.texts()).forEach(terminal::printLine);
+            terminal.printLine("");
+            components.lines().forEach(terminal::printLine);
+            terminal.printLine("");
         }
 
         // The health comes first, because probing every step takes longer. An offline node is not a failure.
@@ -71,6 +75,7 @@ final class StatusCommand extends Subcommand {
             drift.ifPresentOrElse(
                     report -> report.print(health, terminal),
                     () -> terminal.printLine(HealthText.levelIgnoringDrift(health, terminal.texts())));
+            components.nextCommand(input.file()).ifPresent(terminal::printLine);
             printNewerVersions(spec, upgrade, terminal);
         }
         return StatusReport.toExitCode(health.level(inSync));

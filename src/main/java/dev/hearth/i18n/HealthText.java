@@ -4,21 +4,40 @@ package dev.hearth.i18n;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Describes the health and fault tolerance of a cluster in sentences. */
 public final class HealthText {
+    /** Problems that the sentences about availability and certificates already cover. */
+    private static final Set<ProblemCode> DESCRIBED_SEPARATELY = Set.of(
+            ProblemCode.CONTROL_PLANE_DOWN,
+            ProblemCode.INGRESS_UNREACHABLE,
+            ProblemCode.K3S_CERTIFICATES_EXPIRING,
+            ProblemCode.WILDCARD_RENEWAL_OVERDUE);
+
     private HealthText() {}
 
     /** Returns sentences about the API, then the servers, then anything that is unhealthy. */
     public static List<String> describe(ClusterHealth health, ClusterSpec spec, Texts texts) {
+        return Stream.concat(
+                        describeAvailability(health, spec, texts).stream(),
+                        describeFaults(health, spec, texts).stream())
+                .toList();
+    }
+
+    /** Returns sentences about the API, etcd, the ingress and the nodes that are out. */
+    public static List<String> describeAvailability(ClusterHealth health, ClusterSpec spec, Texts texts) {
         List<String> lines = new ArrayList<>();
         lines.add(texts.get(
                 (health.apiReachable() ? "health.api" : "health.silent")
@@ -53,6 +72,21 @@ public final class HealthText {
                     health.apiReachable() ? "health.away" : "health.silent-away",
                     Map.of("nodes", String.join(", ", new TreeSet<>(health.notReadyNodes())))));
         }
+        return List.copyOf(lines);
+    }
+
+    private static List<String> describeFaults(ClusterHealth health, ClusterSpec spec, Texts texts) {
+        List<String> lines = new ArrayList<>();
+        for (ComponentHealth component : health.components()) {
+            component.problems().stream()
+                    .filter(problem -> component.state().isFaulty() && !DESCRIBED_SEPARATELY.contains(problem.code()))
+                    .findFirst()
+                    .ifPresent(problem -> lines.add(texts.get(
+                            "health.cause",
+                            Map.of(
+                                    "component", texts.get(component.id().nameKey()),
+                                    "cause", ProblemText.of(problem, texts).title()))));
+        }
         String unreadyComponents = health.workloads().entrySet().stream()
                 .filter(each -> each.getValue().ready() < each.getValue().total())
                 .sorted(Map.Entry.comparingByKey())
@@ -83,7 +117,15 @@ public final class HealthText {
 
     /** Works like {@link #level} for a cluster that was checked for health but not for drift. */
     public static String levelIgnoringDrift(ClusterHealth health, Texts texts) {
-        return texts.get("works." + health.level(true).name().toLowerCase(Locale.ROOT));
+        boolean partial = health.level(true) == ClusterHealth.Level.HEALTHY
+                && health.components().stream()
+                        .anyMatch(component -> component.state() == ComponentHealth.State.UNKNOWN);
+        return texts.get("works." + health.level(true).name().toLowerCase(Locale.ROOT) + (partial ? ".partial" : ""));
+    }
+
+    /** Returns the label of a component's state, such as "Degraded". */
+    public static String state(ComponentHealth.State state, Texts texts) {
+        return texts.get("health.component." + state.name().toLowerCase(Locale.ROOT));
     }
 
     public static String workloads(ClusterHealth.Workloads counts, Texts texts) {

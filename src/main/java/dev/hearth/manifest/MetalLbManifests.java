@@ -16,7 +16,7 @@ public final class MetalLbManifests {
     /** The annotation with which a Service requests a specific IP from a pool without auto-assignment. */
     public static final String ADDRESS_ANNOTATION = "metallb.io/loadBalancerIPs";
 
-    private static final String API = "metallb.io/v1beta1";
+    public static final String API = "metallb.io/v1beta1";
 
     /** The pool of all IPs except Traefik's. */
     public static final ObjectRef GENERAL_POOL = new ObjectRef(API, "IPAddressPool", NAMESPACE, "lan");

@@ -9,17 +9,21 @@ import dev.hearth.domain.cluster.ClusterDraft;
 import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.component.ComponentHealth;
 import dev.hearth.domain.network.Ipv4;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.port.LocalNetwork;
+import dev.hearth.provision.Components;
 import dev.hearth.provision.context.StepPorts;
 import dev.hearth.provision.health.ClusterHealthCheck;
+import dev.hearth.simulator.SimulatorFixtures;
 import dev.hearth.simulator.fixture.ForwardingLocalNetwork;
 import dev.hearth.simulator.fixture.RecordingApis;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -47,6 +51,9 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
         ClusterHealth health = checkHealth(99, ProblemCode.API_CERTIFICATE);
         assertTrue(health.apiReachable());
         assertEquals(3, health.healthyMembers());
+        assertEquals(
+                List.of(ComponentHealth.State.UNKNOWN, ComponentHealth.State.UNKNOWN),
+                health.components().stream().map(ComponentHealth::state).toList());
     }
 
     /**
@@ -99,15 +106,18 @@ class HealthCheckResilienceIT extends AbstractCommandTest {
                 throw Problem.blocking(problem, Map.of("host", "192.168.5.200")).asException();
             }
         });
-        return ClusterHealthCheck.checkLeniently(
-                spec,
-                new StepPorts(
-                        adapters.hosts(),
-                        apis,
-                        adapters.homelab().artifacts(),
-                        network,
-                        adapters.kubeconfigs(),
-                        adapters.kubeconfig("practice")),
-                adapters.clock().instant());
+        return new ClusterHealthCheck(
+                        Components.ALL,
+                        spec,
+                        SimulatorFixtures.RELEASES,
+                        new StepPorts(
+                                adapters.hosts(),
+                                apis,
+                                adapters.homelab().artifacts(),
+                                network,
+                                adapters.kubeconfigs(),
+                                adapters.kubeconfig("practice")),
+                        adapters.clock().instant())
+                .checkLeniently();
     }
 }

@@ -126,7 +126,7 @@ class RepairCommandIT extends AbstractCommandTest {
         assertEquals(ExitCodes.DEGRADED, run("status", plan), this::output);
         assertTrue(
                 out.toString().contains("the k3s certificates expire on 2027-11-2")
-                        && out.toString().contains("Run Repair to renew the certificates."),
+                        && out.toString().contains("Next: hearth repair " + plan),
                 this::output);
         run("status", plan, "--json");
         assertTrue(out.toString().contains("\"k3s-certificates-end\":\"2027-11-2"), this::output);

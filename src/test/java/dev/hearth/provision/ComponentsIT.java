@@ -240,8 +240,13 @@ class ComponentsIT {
     }
 
     private ClusterHealth health(Components components) throws Exception {
-        return ClusterHealthCheck.check(
-                components, spec, ports(), homelab.clock().now());
+        return new ClusterHealthCheck(
+                        components,
+                        spec,
+                        SimulatorFixtures.RELEASES,
+                        ports(),
+                        homelab.clock().now())
+                .check();
     }
 
     private StepPorts ports() {

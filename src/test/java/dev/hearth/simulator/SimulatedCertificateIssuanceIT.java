@@ -9,6 +9,7 @@ import dev.hearth.domain.cluster.ClusterDraftValidator;
 import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.ObjectRef;
 import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
@@ -28,6 +29,7 @@ import dev.hearth.node.NodeCommands;
 import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.KubernetesObjects;
 import dev.hearth.provision.BootstrapPlanFactory;
+import dev.hearth.provision.Components;
 import dev.hearth.provision.certmanager.manifest.AcmeIssuerManifests;
 import dev.hearth.provision.certmanager.manifest.PrivateCaManifests;
 import dev.hearth.provision.context.StepPorts;
@@ -336,8 +338,16 @@ class SimulatedCertificateIssuanceIT {
 
         homelab.setFault(SimulatedFault.DNS_KEY_READ_ONLY, true);
         homelab.clock().sleep(Duration.ofDays(61));
-        ClusterHealth health = ClusterHealthCheck.check(
-                spec(withRoute53()), ports(), homelab.clock().now());
+        ClusterHealth health = new ClusterHealthCheck(
+                        Components.ALL,
+                        spec(withRoute53()),
+                        SimulatorFixtures.RELEASES,
+                        ports(),
+                        homelab.clock().now())
+                .check();
+        assertEquals(
+                ProblemCode.WILDCARD_RENEWAL_OVERDUE,
+                health.component(ComponentId.CERT_MANAGER).problems().getFirst().code());
         assertTrue(health.expiringCertificates().containsKey(ClusterHealth.CertificateKind.PAGES), health::toString);
         assertEquals(ClusterHealth.Level.DEGRADED, health.level(true));
         run(withRoute53(), RunEvent.Mode.DRY_RUN);

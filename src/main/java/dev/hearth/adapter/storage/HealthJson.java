@@ -2,9 +2,13 @@
 package dev.hearth.adapter.storage;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.problem.Problem;
 import java.time.Instant;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -18,7 +22,8 @@ public final class HealthJson {
      * {@code {"at":"…","event":"health","level":"degraded","api":true,"pages":true,"servers":3,"voting":2,"may-fail":0,"away":["node2"],"workloads":{…}}}.
      *
      * <p>{@code "certificate-ends":"2027-03-01"} is added if the ingress certificate was not renewed in time, and
-     * {@code "k3s-certificates-end"} if the k3s certificates expire soon.
+     * {@code "k3s-certificates-end"} if the k3s certificates expire soon. {@code "components"} lists the state,
+     * version, key figure and problems of each component.
      *
      * @param inSync whether no drift was found in anything that was checked
      */
@@ -45,10 +50,24 @@ public final class HealthJson {
                                 ? "certificate-ends"
                                 : "k3s-certificates-end",
                         expiry.toString()));
+        ArrayNode components = json.putArray("components");
+        health.components().forEach(component -> write(component, components.addObject()));
         try {
             return mapper.writeValueAsString(json);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree of texts is always JSON", e);
+        }
+    }
+
+    private static void write(ComponentHealth component, ObjectNode json) {
+        json.put("id", component.id().value())
+                .put("state", JsonValues.toKebabCase(component.state()))
+                .put("version", component.version())
+                .put("figure", component.keyFigure().english());
+        ArrayNode problems = json.putArray("problems");
+        for (Problem problem : component.problems()) {
+            JsonNode tree = EventBinding.MAPPER.valueToTree(problem);
+            problems.add(tree);
         }
     }
 }

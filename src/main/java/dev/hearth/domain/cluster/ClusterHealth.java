@@ -132,8 +132,16 @@ public record ClusterHealth(
         boolean fullyHealthy = expiringCertificates.isEmpty()
                 && notReadyNodes.isEmpty()
                 && healthyMembers == servers.servers()
-                && workloads.values().stream().allMatch(counts -> counts.ready() == counts.total());
+                && workloads.entrySet().stream().allMatch(this::isReadyOrStarting)
+                && components.stream().noneMatch(component -> component.state().isFaulty());
         return inSync && fullyHealthy ? Level.HEALTHY : Level.DEGRADED;
+    }
+
+    /** If the component was checked, its state says whether pods that are not ready are a fault or still starting. */
+    private boolean isReadyOrStarting(Map.Entry<String, Workloads> counts) {
+        return counts.getValue().notReady().isEmpty()
+                || components.stream()
+                        .anyMatch(component -> component.id().value().equals(counts.getKey()));
     }
 
     /**

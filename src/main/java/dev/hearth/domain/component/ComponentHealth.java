@@ -3,6 +3,7 @@ package dev.hearth.domain.component;
 
 import dev.hearth.domain.message.Message;
 import dev.hearth.domain.problem.Problem;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -20,6 +21,27 @@ public record ComponentHealth(ComponentId id, State state, String version, Messa
         if (state.isFaulty() && problems.isEmpty()) {
             throw new IllegalArgumentException(id + " is " + state + " without a cause");
         }
+    }
+
+    /**
+     * Returns the health of a component that was checked. A blocking problem means that it is down, and a warning that
+     * it is degraded. A notice explains why the check has no result yet.
+     */
+    public static ComponentHealth of(ComponentId id, String version, Message keyFigure, List<Problem> problems) {
+        List<Problem> sorted = problems.stream()
+                .sorted(Comparator.comparing(ComponentHealth::stateFor, Comparator.comparing(State::urgency))
+                        .reversed())
+                .toList();
+        State state = sorted.isEmpty() ? State.HEALTHY : stateFor(sorted.getFirst());
+        return new ComponentHealth(id, state, version, keyFigure, sorted);
+    }
+
+    private static State stateFor(Problem problem) {
+        return switch (problem.severity()) {
+            case BLOCKING -> State.DOWN;
+            case SHOULD_FIX -> State.DEGRADED;
+            case INFO -> State.UNKNOWN;
+        };
     }
 
     /** Returns the health of a component that could not be checked. */
@@ -40,6 +62,15 @@ public record ComponentHealth(ComponentId id, State state, String version, Messa
 
         public boolean isFaulty() {
             return this == DEGRADED || this == DOWN;
+        }
+
+        private int urgency() {
+            return switch (this) {
+                case HEALTHY -> 0;
+                case UNKNOWN -> 1;
+                case DEGRADED -> 2;
+                case DOWN -> 3;
+            };
         }
     }
 }

@@ -212,6 +212,14 @@ public enum MessageKey {
     NOT_LISTED_IN("node", "file"),
     COMMENTS_LOST("file"),
 
+    // Key figures of components
+    NODES_AVAILABLE("available", "total"),
+    SERVERS_REACHABLE("reachable", "total"),
+    COMPONENT_PODS_READY("ready", "desired"),
+    SEALED_SECRETS_SYNCED("synced", "total"),
+    POOL_SIZE("count"),
+    APPLICATIONS_IN_SYNC("synced", "total"),
+
     // etcd snapshots
     SNAPSHOT_FOUND("name", "node"),
     SNAPSHOT_SAVED("name", "node", "bytes"),

@@ -65,6 +65,10 @@ public record Problem(
         return new Problem(code, severity, field, args, messageArgs, newDetail, retry);
     }
 
+    public Problem withSeverity(Severity newSeverity) {
+        return new Problem(code, newSeverity, field, args, messageArgs, detail, retry);
+    }
+
     public Problem withRetry(RetryHint newRetry) {
         return new Problem(code, severity, field, args, messageArgs, detail, newRetry);
     }

@@ -519,6 +519,34 @@ public enum ProblemCode {
     /** node, found (its conditions). The Node is no longer Ready. */
     NODE_AWAY,
 
+    // Health checks.
+    /** node, address; code is "unreachable", "stopped", "unregistered", "learner" or "unplanned" */
+    NODE_UNAVAILABLE,
+    /** up, servers, majority */
+    CONTROL_PLANE_DOWN,
+    /** vip */
+    VIP_UNREACHABLE,
+    /** name, namespace; code is "packaged" if k3s deploys the workload */
+    WORKLOAD_MISSING,
+    /** kind, name, namespace, ready, desired; code is "node" if node names the cause */
+    WORKLOAD_NOT_READY,
+    WORKLOAD_SCALED_TO_ZERO,
+    WORKLOAD_STARTING,
+    /** name, namespace */
+    SEALED_SECRET_NOT_SYNCED,
+    /** name, namespace, reason */
+    WILDCARD_NOT_READY,
+    /** date */
+    WILDCARD_RENEWAL_OVERDUE,
+    /** date; code is "adopted" for an imported cluster */
+    K3S_CERTIFICATES_EXPIRING,
+    /** kind */
+    METALLB_NOT_CONFIGURED,
+    /** address; code is "pending" if the Service has no LoadBalancer IP */
+    INGRESS_UNREACHABLE,
+    /** name, reason */
+    APPLICATION_SYNC_FAILED,
+
     // Remediations.
     /** node, found */
     MEND_VIP_CONFIGURED,

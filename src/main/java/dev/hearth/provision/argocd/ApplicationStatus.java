@@ -4,8 +4,11 @@ package dev.hearth.provision.argocd;
 import dev.hearth.domain.kubernetes.KubernetesManifest;
 import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.manifest.GitOpsLayout;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -76,9 +79,28 @@ record ApplicationStatus(LiveObject application) {
 
     /** Returns the message of the first error condition. */
     Optional<String> findError() {
+        return findErrorCondition().map(error -> error.text("message").orElse(""));
+    }
+
+    /** Returns the error, such as a ComparisonError or SyncError, that keeps the Application from being Synced. */
+    Optional<Problem> findSyncFailure() {
+        if (application.text("status", "sync", "status").filter(SYNCED::equals).isPresent()) {
+            return Optional.empty();
+        }
+        return findErrorCondition()
+                .map(error -> Problem.warning(
+                                ProblemCode.APPLICATION_SYNC_FAILED,
+                                Map.of(
+                                        "name",
+                                        name(),
+                                        "reason",
+                                        error.text("type").orElse("")))
+                        .withDetail(error.text("message").orElse("")));
+    }
+
+    private Optional<LiveObject> findErrorCondition() {
         return application.items("status", "conditions").stream()
                 .filter(each -> each.text("type").orElse("").endsWith("Error"))
-                .map(each -> each.text("message").orElse(""))
                 .findFirst();
     }
 

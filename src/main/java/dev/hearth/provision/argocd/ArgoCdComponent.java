@@ -5,19 +5,26 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.GitOpsLayout;
 import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.HealthContext;
+import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.ImageSource;
 import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.step.PlatformStepIds;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Argo CD, which syncs itself and the earlier platform components from the Git repository. */
 public final class ArgoCdComponent implements Component {
@@ -60,5 +67,36 @@ public final class ArgoCdComponent implements Component {
     public List<ImageSource> prePulledImages(PlatformSpec platform, Releases releases) {
         return List.of(new ImageSource(
                 releases.component(id().value()).manifest(platform.highAvailability()), ArgoCdManifests.NAMESPACE));
+    }
+
+    /**
+     * Checks that Argo CD can sync the Applications that Hearth created. OutOfSync alone is no fault, because it is
+     * normal between a commit and its sync. An Application's own health is ignored, because it describes another
+     * component.
+     */
+    @Override
+    public HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
+        if (!context.managed() || !context.running()) {
+            return HealthFindings.NONE;
+        }
+        ObjectRef root = ArgoCdManifests.application(GitOpsLayout.ROOT);
+        List<ApplicationStatus> applications =
+                context.api().objects().list(root.apiVersion(), root.kind(), root.namespace(), "").stream()
+                        .map(ApplicationStatus::new)
+                        .filter(application -> application.name().equals(root.name())
+                                || context.applications().stream()
+                                        .anyMatch(planned -> planned.name().equals(application.name())))
+                        .toList();
+        if (applications.isEmpty()) {
+            return HealthFindings.NONE;
+        }
+        long synced = applications.stream()
+                .filter(application -> application.isSynced(Set.of()))
+                .count();
+        return HealthFindings.of(
+                MessageKey.APPLICATIONS_IN_SYNC.of(synced, applications.size()),
+                applications.stream()
+                        .flatMap(application -> application.findSyncFailure().stream())
+                        .toList());
     }
 }

@@ -6,8 +6,14 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
 import dev.hearth.domain.platform.CertificateSource;
 import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
@@ -19,6 +25,10 @@ import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.step.PlatformStepIds;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,11 +84,42 @@ public final class CertManagerComponent implements Component {
 
     @Override
     public HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
-        return context.api()
-                .objects()
-                .get(CertManagerManifests.WILDCARD)
-                .flatMap(certificate -> CertificateRenewal.findExpiryIfOverdue(certificate, context.now()))
-                .map(expiry -> new HealthFindings(true, Map.of(ClusterHealth.CertificateKind.PAGES, expiry)))
-                .orElse(HealthFindings.NONE);
+        Optional<LiveObject> found = context.api().objects().get(CertManagerManifests.WILDCARD);
+        if (found.isEmpty()) {
+            return context.managed() && context.running()
+                    ? HealthFindings.of(Message.EMPTY, List.of(wildcardNotReady("NotFound")))
+                    : HealthFindings.NONE;
+        }
+        LiveObject certificate = found.get();
+        List<Problem> problems = new ArrayList<>();
+        certificate
+                .condition("Ready")
+                .filter(ready -> !ready.isTrue())
+                .ifPresent(
+                        ready -> problems.add(wildcardNotReady(ready.reason()).withDetail(ready.message())));
+        Optional<LocalDate> overdue = CertificateRenewal.findExpiryIfOverdue(certificate, context.now());
+        overdue.ifPresent(expiry ->
+                problems.add(Problem.warning(ProblemCode.WILDCARD_RENEWAL_OVERDUE, Map.of("date", expiry.toString()))
+                        .withDetail(certificate
+                                .condition("Issuing")
+                                .map(LiveObject.Condition::message)
+                                .orElse(""))));
+        Message validity = certificate
+                .text("status", "notAfter")
+                .map(notAfter ->
+                        MessageKey.VALID_UNTIL.of(LocalDate.ofInstant(Instant.parse(notAfter), ZoneOffset.UTC)))
+                .orElse(Message.EMPTY);
+        return new HealthFindings(
+                validity,
+                problems,
+                true,
+                overdue.isPresent() ? Map.of(ClusterHealth.CertificateKind.PAGES, overdue.get()) : Map.of());
+    }
+
+    private static Problem wildcardNotReady(String reason) {
+        ObjectRef wildcard = CertManagerManifests.WILDCARD;
+        return Problem.warning(
+                ProblemCode.WILDCARD_NOT_READY,
+                Map.of("name", wildcard.name(), "namespace", wildcard.namespace(), "reason", reason));
     }
 }

@@ -39,7 +39,10 @@ public interface Component {
     /** Returns the workloads that must be ready for the component to be healthy. */
     List<WorkloadSelector> workloads();
 
-    /** Runs the checks that go beyond workload readiness. It is called only if one of the workloads exists. */
+    /**
+     * Runs the checks that go beyond workload readiness. It is called if the component is planned or one of its
+     * workloads exists. It must not change anything, or draw conclusions from the state of another component.
+     */
     default HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
         return HealthFindings.NONE;
     }

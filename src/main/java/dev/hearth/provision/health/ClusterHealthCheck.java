@@ -5,21 +5,21 @@ import dev.hearth.domain.cluster.ClusterHealth;
 import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.cluster.NodeSpec;
 import dev.hearth.domain.cluster.Quorum;
-import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.kubernetes.KubernetesNode;
-import dev.hearth.domain.kubernetes.LiveObject;
 import dev.hearth.domain.network.Ipv4;
+import dev.hearth.domain.problem.Problem;
 import dev.hearth.domain.problem.ProblemCode;
 import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.release.Releases;
 import dev.hearth.domain.secret.Secret;
-import dev.hearth.port.KubernetesApi;
 import dev.hearth.port.LocalNetwork;
 import dev.hearth.provision.Components;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.HealthContext;
 import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.context.StepPorts;
-import dev.hearth.provision.step.Parallel;
 import dev.hearth.provision.traefik.TraefikComponent;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,176 +27,211 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks the health of a cluster. */
+/** Checks the health of a cluster and of each of its components. */
 public final class ClusterHealthCheck {
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
-    /**
-     * The API port of a k3s server, which is open while k3s runs. Only TCP is probed, because a TLS handshake with each
-     * server takes a second on a slow CPU.
-     */
-    private static final int API_PORT = 6443;
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
 
-    private ClusterHealthCheck() {}
+    private final Components components;
+    private final List<Component> planned;
+    private final ClusterSpec spec;
+    private final StepPorts ports;
+    private final Instant now;
+
+    public ClusterHealthCheck(
+            Components components, ClusterSpec spec, Releases releases, StepPorts ports, Instant now) {
+        this.components = components;
+        this.planned = components.planned(spec, releases);
+        this.spec = spec;
+        this.ports = ports;
+        this.now = now;
+    }
 
     /**
      * Like {@link #check}, but does not fail. It is for callers that also probe the steps, which explain why a
      * reachable cluster does not report its health.
      */
-    public static ClusterHealth checkLeniently(ClusterSpec spec, StepPorts ports, Instant now)
-            throws InterruptedException {
+    public ClusterHealth checkLeniently() throws InterruptedException {
         try {
-            return check(spec, ports, now);
+            return check();
         } catch (ProblemException e) {
-            return healthWithoutApi(spec, probeApiPorts(spec, ports.network()), ports.network(), true);
+            ServerPorts servers = ServerPorts.probe(spec, ports.network());
+            return healthFromProbes(true, servers, uncheckedComponents(servers, Optional.of(e.problem())));
         }
     }
 
     /**
-     * Returns the cluster's health. Anything unreachable counts as unhealthy. The check is repeated before the cluster
-     * is reported as down, because a busy host responds late.
+     * Returns the cluster's health. The check is repeated before the cluster is reported as down, because a busy host
+     * responds late.
      *
      * @throws ProblemException if the cluster is reachable but its health cannot be read
      */
-    public static ClusterHealth check(ClusterSpec spec, StepPorts ports, Instant now)
-            throws ProblemException, InterruptedException {
-        return check(Components.ALL, spec, ports, now);
-    }
-
-    /** Like {@link #check(ClusterSpec, StepPorts, Instant)}, for the given components. */
-    public static ClusterHealth check(Components components, ClusterSpec spec, StepPorts ports, Instant now)
-            throws ProblemException, InterruptedException {
+    public ClusterHealth check() throws ProblemException, InterruptedException {
         try {
-            ClusterHealth found = checkOnce(components, spec, ports, now);
-            return found.level(true) == ClusterHealth.Level.BROKEN ? checkOnce(components, spec, ports, now) : found;
+            Optional<ClusterHealth> found =
+                    checkAtVip().filter(health -> health.level(true) != ClusterHealth.Level.BROKEN);
+            if (found.isEmpty()) {
+                found = checkAtVip();
+            }
+            if (found.isPresent()) {
+                return found.get();
+            }
         } catch (ProblemException e) {
             for (int attempt = 0; attempt < 2; attempt++) {
-                if (ping(spec.addresses().vip(), ports.network())) {
+                if (pingVip()) {
                     throw e;
                 }
             }
-            return healthWithoutApi(spec, probeApiPorts(spec, ports.network()), ports.network(), false);
         }
+        ServerPorts servers = ServerPorts.probe(spec, ports.network());
+        return healthFromProbes(false, servers, checkAtServers(servers));
     }
 
-    private static ClusterHealth checkOnce(Components components, ClusterSpec spec, StepPorts ports, Instant now)
-            throws ProblemException, InterruptedException {
-        Map<String, LocalNetwork.TcpProbeResult.State> servers = probeApiPorts(spec, ports.network());
+    /** Returns the health as read through the VIP, or empty if the VIP is unreachable. */
+    private Optional<ClusterHealth> checkAtVip() throws ProblemException, InterruptedException {
+        ServerPorts servers = ServerPorts.probe(spec, ports.network());
         try {
-            return healthFromApi(
-                    components, spec, ports, serversInState(LocalNetwork.TcpProbeResult.State.OPEN, servers), now);
+            Secret kubeconfig = LocalKubeconfig.loadOrFetch(spec, ports, now);
+            return Optional.of(healthFromApi(spec.addresses().vip(), kubeconfig, servers));
         } catch (ProblemException e) {
             if (e.problem().code() == ProblemCode.API_UNREACHABLE) {
-                return healthWithoutApi(spec, servers, ports.network(), false);
+                return Optional.empty();
             }
             throw e;
         }
     }
 
-    /**
-     * Derives the health from probing the servers and the ingress directly. A server that refuses the connection is
-     * powered on but not running k3s.
-     */
-    private static ClusterHealth healthWithoutApi(
-            ClusterSpec spec,
-            Map<String, LocalNetwork.TcpProbeResult.State> servers,
-            LocalNetwork network,
-            boolean apiReachable)
+    /** Checks the components through the first server that answers, which tells a lost VIP from a lost cluster. */
+    private List<ComponentHealth> checkAtServers(ServerPorts servers) throws InterruptedException {
+        Optional<Problem> obstacle = Optional.empty();
+        for (NodeSpec server : spec.servers()) {
+            if (servers.open().contains(server.name())) {
+                try {
+                    return healthFromApi(server.address(), LocalKubeconfig.loadLocal(ports, now), servers)
+                            .components();
+                } catch (ProblemException e) {
+                    if (e.problem().code() != ProblemCode.API_UNREACHABLE) {
+                        obstacle = Optional.of(e.problem());
+                    }
+                }
+            }
+        }
+        return uncheckedComponents(servers, obstacle);
+    }
+
+    private List<ComponentHealth> uncheckedComponents(ServerPorts servers, Optional<Problem> obstacle) {
+        return planned.stream()
+                .map(Component::id)
+                .map(id -> id.equals(ComponentId.K3S)
+                        ? K3sHealth.withoutApi(spec, servers, obstacle)
+                        : ComponentHealth.unknown(id))
+                .toList();
+    }
+
+    /** Derives the cluster-wide figures from probing the servers and the ingress directly. */
+    private ClusterHealth healthFromProbes(boolean apiReachable, ServerPorts servers, List<ComponentHealth> results)
             throws InterruptedException {
         return new ClusterHealth(
                 apiReachable,
-                new Quorum(servers.size()),
-                serversInState(LocalNetwork.TcpProbeResult.State.OPEN, servers).size(),
-                serversInState(LocalNetwork.TcpProbeResult.State.SILENT, servers),
-                TraefikComponent.isIngressReachable(spec, network),
-                Map.of());
+                new Quorum(spec.servers().size()),
+                servers.open().size(),
+                servers.silent(),
+                TraefikComponent.isIngressReachable(spec, ports.network()),
+                Map.of(),
+                Map.of(),
+                results);
     }
 
-    private static ClusterHealth healthFromApi(
-            Components components, ClusterSpec spec, StepPorts ports, Set<String> up, Instant now)
+    private ClusterHealth healthFromApi(Ipv4 address, Secret kubeconfig, ServerPorts servers)
             throws ProblemException, InterruptedException {
-        Secret kubeconfig = LocalKubeconfig.loadOrFetch(spec, ports, now);
-        KubernetesApi api = ports.apis().open(spec.addresses().vip().toString(), kubeconfig);
-        List<KubernetesNode> nodes = api.nodes();
-        Set<String> offline =
-                new HashSet<>(spec.nodes().stream().map(NodeSpec::name).toList());
-        nodes.stream().filter(KubernetesNode::isReady).forEach(node -> offline.remove(node.name()));
-        List<KubernetesNode> members =
-                nodes.stream().filter(KubernetesNode::isEtcdMember).toList();
-        // Kubernetes reports a server as Ready for almost a minute after a power loss.
-        long voting = members.stream()
-                .filter(node -> node.isReady() && node.isEtcdVoter() && up.contains(node.name()))
-                .count();
-        List<LiveObject> running = new ArrayList<>();
-        for (String kind : List.of("Deployment", "StatefulSet", "DaemonSet")) {
-            running.addAll(api.objects().list("apps/v1", kind, "", ""));
-        }
-        Map<String, ClusterHealth.Workloads> workloads = new HashMap<>();
+        ClusterSnapshot cluster = ClusterSnapshot.read(ports.apis().open(address.toString(), kubeconfig), now);
+        Optional<LocalDate> k3sExpiry = LocalKubeconfig.findUpcomingExpiry(kubeconfig, spec, ports, now);
         Map<ClusterHealth.CertificateKind, LocalDate> expiring = new EnumMap<>(ClusterHealth.CertificateKind.class);
-        LocalKubeconfig.findUpcomingExpiry(kubeconfig, spec, ports, now)
-                .ifPresent(expiry -> expiring.put(ClusterHealth.CertificateKind.K3S, expiry));
+        k3sExpiry.ifPresent(expiry -> expiring.put(ClusterHealth.CertificateKind.K3S, expiry));
+        Map<String, ClusterHealth.Workloads> counts = new HashMap<>();
+        List<ComponentHealth> results = new ArrayList<>();
         boolean ingressReachable = true;
         // Unplanned components are checked too, because an imported cluster may run them.
         for (Component component : components.inInstallOrder()) {
-            ClusterHealth.Workloads found = countWorkloads(running, component.workloads());
-            if (found.total() > 0) {
-                workloads.put(component.id().value(), found);
-                HealthFindings findings = component.checkHealth(new HealthContext(spec, api, ports.network(), now));
+            WorkloadHealth workloads = WorkloadHealth.check(component.workloads(), isManaged(component), cluster);
+            boolean present = !workloads.workloads().isEmpty();
+            if (present) {
+                counts.put(component.id().value(), workloads.counts());
+            }
+            if (component.id().equals(ComponentId.K3S)) {
+                results.add(K3sHealth.check(spec, cluster, servers, workloads, k3sExpiry));
+            } else if (present || planned.contains(component)) {
+                HealthFindings findings = component.checkHealth(contextFor(component, workloads, cluster, address));
                 ingressReachable &= findings.ingressReachable();
                 expiring.putAll(findings.expiringCertificates());
+                results.add(combine(component.id(), workloads, findings));
             }
         }
+        List<KubernetesNode> members =
+                cluster.nodes().stream().filter(KubernetesNode::isEtcdMember).toList();
+        // Kubernetes reports a server as Ready for almost a minute after a power loss.
+        long voting = members.stream()
+                .filter(node ->
+                        node.isReady() && node.isEtcdVoter() && servers.open().contains(node.name()))
+                .count();
         return new ClusterHealth(
-                true, new Quorum(members.size()), (int) voting, offline, ingressReachable, workloads, expiring);
+                true,
+                new Quorum(members.size()),
+                (int) voting,
+                findNotReadyNodes(cluster),
+                ingressReachable,
+                counts,
+                expiring,
+                results);
     }
 
-    private static ClusterHealth.Workloads countWorkloads(List<LiveObject> running, List<WorkloadSelector> selectors) {
-        List<LiveObject> selected = running.stream()
-                .filter(workload -> selectors.stream()
-                        .anyMatch(selector -> selector.matches(workload.ref())
-                                && (selector.essential() || workload.rollout().desired() > 0)))
-                .toList();
-        List<String> notReady = selected.stream()
-                .filter(workload -> !workload.rollout().isComplete())
-                .map(workload -> workload.ref().name())
-                .sorted()
-                .toList();
-        return new ClusterHealth.Workloads(selected.size() - notReady.size(), notReady);
+    private HealthContext contextFor(
+            Component component, WorkloadHealth workloads, ClusterSnapshot cluster, Ipv4 address) {
+        return new HealthContext(
+                spec,
+                cluster.api(),
+                ports.network(),
+                now,
+                address.equals(spec.addresses().vip()),
+                planned.stream().flatMap(each -> each.application().stream()).toList(),
+                isManaged(component),
+                workloads.isRunning());
     }
 
-    /** Returns the state of each server's API port. */
-    private static Map<String, LocalNetwork.TcpProbeResult.State> probeApiPorts(ClusterSpec spec, LocalNetwork network)
-            throws InterruptedException {
-        Map<String, LocalNetwork.TcpProbeResult.State> states = new HashMap<>();
-        try {
-            List<LocalNetwork.TcpProbeResult.State> all = Parallel.map(
-                    spec.servers(),
-                    server -> network.probeTcp(server.address(), API_PORT, TIMEOUT)
-                            .state());
-            for (int i = 0; i < all.size(); i++) {
-                states.put(spec.servers().get(i).name(), all.get(i));
-            }
-        } catch (ProblemException e) {
-            throw new IllegalStateException(e);
+    /** An imported control plane may lack CoreDNS, or provide its VIP without a kube-vip DaemonSet. */
+    private boolean isManaged(Component component) {
+        return planned.contains(component) && !(component.isControlPlane() && spec.isAdopted());
+    }
+
+    private static ComponentHealth combine(ComponentId id, WorkloadHealth workloads, HealthFindings findings) {
+        List<Problem> problems = new ArrayList<>(workloads.problems());
+        problems.addAll(findings.problems());
+        if (problems.isEmpty() && workloads.workloads().isEmpty()) {
+            return new ComponentHealth(id, ComponentHealth.State.UNKNOWN, "", findings.keyFigure(), problems);
         }
-        return states;
+        // A controller that does not run leaves stale status behind, so its own key figure cannot be trusted.
+        boolean showPods = findings.keyFigure().isEmpty() || !workloads.isRunning();
+        return ComponentHealth.of(
+                id, workloads.version(), showPods ? workloads.readyPods() : findings.keyFigure(), problems);
     }
 
-    private static Set<String> serversInState(
-            LocalNetwork.TcpProbeResult.State state, Map<String, LocalNetwork.TcpProbeResult.State> states) {
-        return states.keySet().stream()
-                .filter(name -> states.get(name) == state)
+    private Set<String> findNotReadyNodes(ClusterSnapshot cluster) {
+        return spec.nodes().stream()
+                .map(NodeSpec::name)
+                .filter(name ->
+                        cluster.nodes().stream().noneMatch(node -> node.name().equals(name) && node.isReady()))
                 .collect(Collectors.toSet());
     }
 
-    private static boolean ping(Ipv4 address, LocalNetwork network) throws InterruptedException {
+    private boolean pingVip() throws InterruptedException {
         try {
-            return network.pingApi(address, TIMEOUT)
+            return ports.network()
+                    .pingApi(spec.addresses().vip(), PING_TIMEOUT)
                     .filter(LocalNetwork.ApiPingResult::pong)
                     .isPresent();
         } catch (ProblemException e) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * One-shot health checks through a cluster's VIP, which change nothing and wait for nothing. Tested in the simulator
+ * One-shot health checks through the Kubernetes API, which change nothing and wait for nothing. Tested in the simulator
  * with failing hosts.
  */
 @NullMarked

@@ -5,17 +5,25 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.HealthContext;
+import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.kubevip.manifest.KubeVipManifests;
 import dev.hearth.provision.step.StepIds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -76,5 +84,23 @@ public final class KubeVipComponent implements Component {
     @Override
     public boolean isPlanned(ClusterSpec spec, Releases releases) {
         return spec.apiNode().isEmpty();
+    }
+
+    @Override
+    public HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
+        if (context.spec().apiNode().isPresent()) {
+            return HealthFindings.NONE;
+        }
+        String vip = context.spec().addresses().vip().toString();
+        if (!context.vipReachable()) {
+            return HealthFindings.of(
+                    MessageKey.UNREACHABLE.of(vip),
+                    List.of(Problem.blocking(ProblemCode.VIP_UNREACHABLE, Map.of("vip", vip))));
+        }
+        Message holder = context.api()
+                .leaseHolder(KubeVipManifests.NAMESPACE, KubeVipManifests.LEASE)
+                .map(node -> MessageKey.VIP_HOLDER.of(vip, node))
+                .orElseGet(() -> MessageKey.VIP_REACHABLE.of(vip));
+        return HealthFindings.of(holder, List.of());
     }
 }

@@ -5,7 +5,13 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.network.AddressRange;
 import dev.hearth.domain.platform.PlatformSpec;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.domain.release.Releases;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
@@ -13,10 +19,14 @@ import dev.hearth.manifest.MetalLbManifests;
 import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.HealthContext;
+import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.ImageSource;
 import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.step.PlatformStepIds;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** MetalLB, which assigns IP addresses to LoadBalancer Services and announces them on the LAN. */
@@ -60,5 +70,30 @@ public final class MetalLbComponent implements Component {
     @Override
     public List<ImageSource> prePulledImages(PlatformSpec platform, Releases releases) {
         return List.of(new ImageSource(releases.component(id().value()).file("manifest"), MetalLbManifests.NAMESPACE));
+    }
+
+    @Override
+    public HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
+        if (!context.managed() || !context.running()) {
+            return HealthFindings.NONE;
+        }
+        List<LiveObject> pools = list(context, "IPAddressPool");
+        long size = pools.stream()
+                .flatMap(pool -> MetalLbManifests.rangesOf(pool.content()).stream())
+                .mapToLong(AddressRange::size)
+                .sum();
+        List<Problem> problems = new ArrayList<>();
+        if (pools.isEmpty()) {
+            problems.add(Problem.blocking(ProblemCode.METALLB_NOT_CONFIGURED, Map.of("kind", "IPAddressPool")));
+        } else if (list(context, "L2Advertisement").isEmpty()
+                && list(context, "BGPAdvertisement").isEmpty()) {
+            problems.add(Problem.blocking(ProblemCode.METALLB_NOT_CONFIGURED, Map.of("kind", "L2Advertisement")));
+        }
+        return HealthFindings.of(MessageKey.POOL_SIZE.of(size), problems);
+    }
+
+    private static List<LiveObject> list(HealthContext context, String kind)
+            throws ProblemException, InterruptedException {
+        return context.api().objects().list(MetalLbManifests.API, kind, MetalLbManifests.NAMESPACE, "");
     }
 }

@@ -5,18 +5,29 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.CertManagerManifests;
 import dev.hearth.manifest.SealedSecretsManifests;
 import dev.hearth.provision.component.CompletionEdges;
 import dev.hearth.provision.component.Component;
 import dev.hearth.provision.component.GitOpsApplication;
+import dev.hearth.provision.component.HealthContext;
+import dev.hearth.provision.component.HealthFindings;
 import dev.hearth.provision.component.InstallContext;
 import dev.hearth.provision.context.RecoveryStorage;
 import dev.hearth.provision.recovery.RecoverySteps;
 import dev.hearth.provision.step.PlatformStepIds;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -58,5 +69,37 @@ public final class SealedSecretsComponent implements Component {
     public List<WorkloadSelector> workloads() {
         return List.of(
                 WorkloadSelector.essential(SealedSecretsManifests.NAMESPACE, SealedSecretsManifests.CONTROLLER.name()));
+    }
+
+    /** Checks the SealedSecrets in the components' namespaces. A user's own may fail for reasons of its own. */
+    @Override
+    public HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
+        if (!context.managed() || !context.running()) {
+            return HealthFindings.NONE;
+        }
+        List<LiveObject> secrets = new ArrayList<>();
+        for (String namespace : List.of(CertManagerManifests.NAMESPACE, ArgoCdManifests.NAMESPACE)) {
+            secrets.addAll(context.api().objects().list("bitnami.com/v1alpha1", "SealedSecret", namespace, ""));
+        }
+        int synced = 0;
+        List<Problem> problems = new ArrayList<>();
+        for (LiveObject secret : secrets) {
+            Optional<LiveObject.Condition> condition = secret.condition("Synced");
+            if (condition.filter(LiveObject.Condition::isTrue).isPresent()) {
+                synced++;
+            } else if (condition.isPresent()) {
+                problems.add(Problem.warning(
+                                ProblemCode.SEALED_SECRET_NOT_SYNCED,
+                                Map.of(
+                                        "name",
+                                        secret.ref().name(),
+                                        "namespace",
+                                        secret.ref().namespace()))
+                        .withDetail(condition.get().message()));
+            }
+        }
+        return HealthFindings.of(
+                secrets.isEmpty() ? Message.EMPTY : MessageKey.SEALED_SECRETS_SYNCED.of(synced, secrets.size()),
+                problems);
     }
 }

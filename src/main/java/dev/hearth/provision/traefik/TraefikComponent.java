@@ -5,6 +5,12 @@ import dev.hearth.domain.cluster.ClusterSpec;
 import dev.hearth.domain.component.ComponentDependency;
 import dev.hearth.domain.component.ComponentId;
 import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
 import dev.hearth.engine.plan.Edge;
 import dev.hearth.engine.plan.Step;
 import dev.hearth.manifest.TraefikManifests;
@@ -63,8 +69,28 @@ public final class TraefikComponent implements Component {
     }
 
     @Override
-    public HealthFindings checkHealth(HealthContext context) throws InterruptedException {
-        return new HealthFindings(isIngressReachable(context.spec(), context.network()), Map.of());
+    public HealthFindings checkHealth(HealthContext context) throws ProblemException, InterruptedException {
+        if (!context.managed()) {
+            return HealthFindings.NONE;
+        }
+        String address = context.spec().addresses().traefik().toString();
+        if (isIngressReachable(context.spec(), context.network())) {
+            return HealthFindings.of(MessageKey.PORT_OPEN.of(address + ":" + HTTPS_PORT), List.of());
+        }
+        Optional<LiveObject> service = context.api().objects().get(TraefikManifests.SERVICE);
+        if (!context.running()) {
+            // The workload is the cause. Without a Service either, the cluster has no ingress yet that could be down.
+            return new HealthFindings(Message.EMPTY, List.of(), service.isEmpty(), Map.of());
+        }
+        Problem problem = Problem.blocking(ProblemCode.INGRESS_UNREACHABLE, Map.of("address", address));
+        boolean pending = service.filter(found ->
+                        found.items("status", "loadBalancer", "ingress").isEmpty())
+                .isPresent();
+        return new HealthFindings(
+                MessageKey.UNREACHABLE.of(address),
+                List.of(pending ? problem.withArg("code", "pending") : problem),
+                false,
+                Map.of());
     }
 
     /** Returns whether the ingress is reachable. The plan of an imported cluster has no ingress IP to check. */

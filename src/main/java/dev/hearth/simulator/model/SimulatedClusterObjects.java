@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Access to the objects of the simulated cluster, which are stored as they were applied. */
 public final class SimulatedClusterObjects implements KubernetesObjects {
+    private static final ObjectRef CORE_DNS = new ObjectRef("apps/v1", "Deployment", "kube-system", "coredns");
+
     private final Server server;
 
     public SimulatedClusterObjects(Server server) {
@@ -146,8 +148,20 @@ public final class SimulatedClusterObjects implements KubernetesObjects {
                 Stream.concat(
                         SimulatedRegistry.findWaitingPod(cluster, now).stream(), cluster.pods().all(now).stream());
             case "Node" -> cluster.nodeObjects().all(now).stream();
+            case "Deployment" ->
+                cluster.objects().containsKey(CORE_DNS) ? Stream.empty() : Stream.of(packagedCoreDns());
             default -> Stream.empty();
         };
+    }
+
+    /** Returns the CoreDNS that k3s deploys. It is ready unless a stored Deployment of that name replaces it. */
+    private static LiveObject packagedCoreDns() {
+        return new LiveObject(
+                CORE_DNS,
+                Map.of(
+                        "metadata", Map.of("name", CORE_DNS.name(), "namespace", CORE_DNS.namespace()),
+                        "spec", Map.of("replicas", 1),
+                        "status", Map.of("updatedReplicas", 1, "readyReplicas", 1)));
     }
 
     /** Adds the status that the controllers compute. An object that was stored with a status is returned as stored. */

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.health;
+
+import dev.hearth.domain.cluster.ClusterSpec;
+import dev.hearth.domain.cluster.NodeSpec;
+import dev.hearth.domain.component.ComponentHealth;
+import dev.hearth.domain.component.ComponentId;
+import dev.hearth.domain.kubernetes.KubernetesNode;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.Severity;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Derives the health of k3s from its nodes, etcd members, certificates and add-ons. k3s is down only if no server
+ * answers API requests. Every other fault degrades it.
+ */
+final class K3sHealth {
+    private static final List<String> PRESSURES = List.of("DiskPressure", "MemoryPressure", "PIDPressure");
+
+    private K3sHealth() {}
+
+    /**
+     * Returns the health of a cluster whose API answers.
+     *
+     * @param addOns the state of CoreDNS and the other packaged workloads
+     * @param certificateExpiry when the k3s certificates expire, if their renewal is due
+     */
+    static ComponentHealth check(
+            ClusterSpec spec,
+            ClusterSnapshot cluster,
+            ServerPorts servers,
+            WorkloadHealth addOns,
+            Optional<LocalDate> certificateExpiry)
+            throws ProblemException, InterruptedException {
+        List<Problem> problems = new ArrayList<>();
+        for (NodeSpec node : spec.nodes()) {
+            findOutage(node, cluster, servers).ifPresent(problems::add);
+        }
+        int available = spec.nodes().size() - problems.size();
+        for (KubernetesNode node : cluster.nodes()) {
+            if (spec.nodes().stream().anyMatch(planned -> planned.name().equals(node.name()))) {
+                problems.addAll(findPressures(node, cluster));
+            } else if (node.isEtcdMember()) {
+                problems.add(Problem.warning(
+                        ProblemCode.NODE_UNAVAILABLE, Map.of("node", node.name(), "code", "unplanned")));
+            }
+        }
+        addOns.problems().stream().map(K3sHealth::asAddOnProblem).forEach(problems::add);
+        certificateExpiry
+                .map(date -> Problem.warning(ProblemCode.K3S_CERTIFICATES_EXPIRING, Map.of("date", date.toString())))
+                .ifPresent(problem -> problems.add(spec.isAdopted() ? problem.withArg("code", "adopted") : problem));
+        String versions = cluster.nodes().stream()
+                .map(KubernetesNode::kubeletVersion)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        return ComponentHealth.of(
+                ComponentId.K3S,
+                versions,
+                MessageKey.NODES_AVAILABLE.of(available, spec.nodes().size()),
+                problems);
+    }
+
+    /**
+     * Returns what the servers' ports show while the API cannot be read.
+     *
+     * @param obstacle why a server that accepts connections could not be queried, if it is not an outage
+     */
+    static ComponentHealth withoutApi(ClusterSpec spec, ServerPorts servers, Optional<Problem> obstacle) {
+        int up = servers.open().size();
+        int total = spec.servers().size();
+        List<Problem> problems = new ArrayList<>();
+        problems.add(obstacle.filter(problem -> up >= spec.quorum().majority())
+                .map(problem -> problem.withSeverity(Severity.INFO))
+                .orElseGet(() -> Problem.blocking(
+                        ProblemCode.CONTROL_PLANE_DOWN,
+                        Map.of(
+                                "up", String.valueOf(up),
+                                "servers", String.valueOf(total),
+                                "majority", String.valueOf(spec.quorum().majority())))));
+        spec.servers().forEach(server -> findClosedPort(server, servers).ifPresent(problems::add));
+        return ComponentHealth.of(ComponentId.K3S, "", MessageKey.SERVERS_REACHABLE.of(up, total), problems);
+    }
+
+    private static Optional<Problem> findOutage(NodeSpec planned, ClusterSnapshot cluster, ServerPorts servers)
+            throws ProblemException, InterruptedException {
+        // Kubernetes reports a server as Ready for almost a minute after a power loss.
+        Optional<Problem> closedPort = findClosedPort(planned, servers);
+        Optional<KubernetesNode> found = cluster.nodes().stream()
+                .filter(node -> node.name().equals(planned.name()))
+                .findFirst();
+        if (found.isEmpty()) {
+            return Optional.of(unavailable(planned).withArg("code", "unregistered"));
+        }
+        KubernetesNode node = found.get();
+        if (!node.isReady()) {
+            return Optional.of(
+                    closedPort.orElse(unavailable(planned)).withDetail(describeCondition(node, "Ready", cluster)));
+        }
+        if (closedPort.isEmpty() && node.isEtcdMember() && !node.isEtcdVoter()) {
+            return Optional.of(unavailable(planned)
+                    .withArg("code", "learner")
+                    .withDetail(describeCondition(node, "EtcdIsVoter", cluster)));
+        }
+        return closedPort;
+    }
+
+    private static Optional<Problem> findClosedPort(NodeSpec node, ServerPorts servers) {
+        if (servers.silent().contains(node.name())) {
+            return Optional.of(unavailable(node).withArg("code", "unreachable"));
+        }
+        return servers.refusing().contains(node.name())
+                ? Optional.of(unavailable(node).withArg("code", "stopped"))
+                : Optional.empty();
+    }
+
+    private static List<Problem> findPressures(KubernetesNode node, ClusterSnapshot cluster)
+            throws ProblemException, InterruptedException {
+        List<Problem> problems = new ArrayList<>();
+        for (String pressure : PRESSURES) {
+            if ("True".equals(node.conditions().get(pressure))) {
+                problems.add(
+                        Problem.warning(ProblemCode.NODE_PRESSURE, Map.of("node", node.name(), "pressure", pressure))
+                                .withDetail(describeCondition(node, pressure, cluster)));
+            }
+        }
+        return problems;
+    }
+
+    /** Returns a condition with its reason and message, which only the full Node object has. */
+    private static String describeCondition(KubernetesNode node, String type, ClusterSnapshot cluster)
+            throws ProblemException, InterruptedException {
+        return cluster.api()
+                .objects()
+                .get(new ObjectRef("v1", "Node", "", node.name()))
+                .flatMap(object -> object.condition(type))
+                .map(LiveObject.Condition::toString)
+                .orElse("");
+    }
+
+    private static Problem unavailable(NodeSpec node) {
+        return Problem.warning(
+                ProblemCode.NODE_UNAVAILABLE,
+                Map.of("node", node.name(), "address", node.address().toString()));
+    }
+
+    private static Problem asAddOnProblem(Problem problem) {
+        Problem degrading = problem.isBlocking() ? problem.withSeverity(Severity.SHOULD_FIX) : problem;
+        return problem.code() == ProblemCode.WORKLOAD_MISSING ? degrading.withArg("code", "packaged") : degrading;
+    }
+}

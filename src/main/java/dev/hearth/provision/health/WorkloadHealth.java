@@ -1,0 +1,215 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.provision.health;
+
+import dev.hearth.domain.cluster.ClusterHealth;
+import dev.hearth.domain.component.WorkloadSelector;
+import dev.hearth.domain.kubernetes.LiveObject;
+import dev.hearth.domain.kubernetes.RolloutStatus;
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.message.MessageKey;
+import dev.hearth.domain.problem.Problem;
+import dev.hearth.domain.problem.ProblemCode;
+import dev.hearth.domain.problem.ProblemException;
+import dev.hearth.domain.problem.Severity;
+import dev.hearth.domain.release.ImageName;
+import dev.hearth.port.KubernetesObjects;
+import dev.hearth.provision.manifest.PodFailure;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The state of one component's Deployments, StatefulSets and DaemonSets.
+ *
+ * @param workloads the workloads that exist, without optional ones that are scaled to zero
+ * @param problems blocking if an essential workload is missing or has no ready pod
+ * @param version the image tag of the first essential workload; empty if there is none
+ */
+record WorkloadHealth(List<LiveObject> workloads, List<Problem> problems, String version) {
+    /** How long a new pod may take to become ready. A build or a join can end before the last pods have started. */
+    private static final Duration STARTUP_GRACE = Duration.ofMinutes(2);
+
+    private static final long MAX_STARTUP_RESTARTS = 1;
+
+    /**
+     * Checks the selected workloads. Pods are read only for a workload that is not fully available.
+     *
+     * @param required whether a missing essential workload is a fault
+     */
+    static WorkloadHealth check(List<WorkloadSelector> selectors, boolean required, ClusterSnapshot cluster)
+            throws ProblemException, InterruptedException {
+        List<WorkloadSelector> essentials =
+                selectors.stream().filter(WorkloadSelector::essential).toList();
+        List<Problem> problems = new ArrayList<>();
+        for (WorkloadSelector selector : essentials) {
+            if (required && cluster.workloads().stream().noneMatch(workload -> selector.matches(workload.ref()))) {
+                problems.add(Problem.blocking(
+                        ProblemCode.WORKLOAD_MISSING,
+                        Map.of("name", Objects.toString(selector.name(), "*"), "namespace", selector.namespace())));
+            }
+        }
+        List<LiveObject> selected = new ArrayList<>();
+        for (LiveObject workload : cluster.workloads()) {
+            boolean essential = matchesAny(essentials, workload);
+            if (essential
+                    || (matchesAny(selectors, workload) && workload.rollout().desired() > 0)) {
+                selected.add(workload);
+                diagnose(workload, essential, cluster).ifPresent(problems::add);
+            }
+        }
+        String version = essentials.stream()
+                .flatMap(selector -> selected.stream().filter(workload -> selector.matches(workload.ref())))
+                .findFirst()
+                .map(WorkloadHealth::imageTag)
+                .orElse("");
+        return new WorkloadHealth(selected, problems, version);
+    }
+
+    boolean isRunning() {
+        return problems.stream().noneMatch(Problem::isBlocking);
+    }
+
+    ClusterHealth.Workloads counts() {
+        List<String> notReady = workloads.stream()
+                .filter(workload -> !workload.rollout().isComplete())
+                .map(workload -> workload.ref().name())
+                .sorted()
+                .toList();
+        return new ClusterHealth.Workloads(workloads.size() - notReady.size(), notReady);
+    }
+
+    Message readyPods() {
+        List<RolloutStatus> rollouts =
+                workloads.stream().map(LiveObject::rollout).toList();
+        return MessageKey.COMPONENT_PODS_READY.of(
+                rollouts.stream().mapToInt(RolloutStatus::ready).sum(),
+                rollouts.stream().mapToInt(RolloutStatus::desired).sum());
+    }
+
+    private static Optional<Problem> diagnose(LiveObject workload, boolean essential, ClusterSnapshot cluster)
+            throws ProblemException, InterruptedException {
+        RolloutStatus rollout = workload.rollout();
+        if (rollout.isComplete() && workload.number("status", "unavailableReplicas") == 0) {
+            return Optional.empty();
+        }
+        boolean down = essential && rollout.ready() == 0;
+        Severity severity = down ? Severity.BLOCKING : Severity.SHOULD_FIX;
+        if (rollout.desired() == 0) {
+            boolean scalable = !workload.ref().kind().equals("DaemonSet");
+            return Optional.of(
+                    describe(scalable ? ProblemCode.WORKLOAD_SCALED_TO_ZERO : ProblemCode.WORKLOAD_NOT_READY, workload)
+                            .withSeverity(severity));
+        }
+        List<LiveObject> pods = listActivePods(workload, cluster.api().objects());
+        List<LiveObject> unready = pods.stream().filter(pod -> !isReady(pod)).toList();
+        boolean starting = !unready.isEmpty() && unready.stream().allMatch(pod -> isStarting(pod, cluster));
+        // A node's first sandboxes fail until flannel has written its subnet file.
+        Optional<Problem> failure = PodFailure.of(workload, cluster.api().objects())
+                .map(PodFailure::problem)
+                .filter(problem -> !starting || problem.code() != ProblemCode.POD_SANDBOX);
+        if (failure.isPresent()) {
+            return Optional.of(failure.get().withSeverity(severity));
+        }
+        // The workload's status lags behind its pods, and a rolling update runs more pods than desired.
+        if (Math.max(rollout.ready(), pods.size() - unready.size()) >= rollout.desired() || (starting && !down)) {
+            return Optional.empty();
+        }
+        if (starting && isNew(workload, cluster.now())) {
+            return Optional.of(describe(ProblemCode.WORKLOAD_STARTING, workload).withSeverity(Severity.INFO));
+        }
+        return Optional.of(notReady(workload, unready, cluster).withSeverity(severity));
+    }
+
+    private static Problem notReady(LiveObject workload, List<LiveObject> unready, ClusterSnapshot cluster) {
+        Problem problem = describe(ProblemCode.WORKLOAD_NOT_READY, workload);
+        Optional<String> lostNode = unready.stream()
+                .flatMap(pod -> findLostNode(pod, cluster).stream())
+                .findFirst();
+        if (lostNode.isPresent()) {
+            return problem.withArg("code", "node").withArg("node", lostNode.get());
+        }
+        return problem.withDetail(workload.condition("ReplicaFailure")
+                .map(LiveObject.Condition::toString)
+                .or(() -> unready.stream().findFirst().map(WorkloadHealth::describePod))
+                .orElse(""));
+    }
+
+    /** Between two back-offs, a crashing container is not in CrashLoopBackOff, so its restarts are named too. */
+    private static String describePod(LiveObject pod) {
+        return pod.ref().name() + ": "
+                + pod.condition("Ready").map(LiveObject.Condition::toString).orElse("Pending")
+                + (restarts(pod) > 0 ? " (restartCount " + restarts(pod) + ")" : "");
+    }
+
+    private static Problem describe(ProblemCode code, LiveObject workload) {
+        return Problem.warning(
+                code,
+                Map.of(
+                        "kind", workload.ref().kind(),
+                        "name", workload.ref().name(),
+                        "namespace", workload.ref().namespace(),
+                        "ready", String.valueOf(workload.rollout().ready()),
+                        "desired", String.valueOf(workload.rollout().desired())));
+    }
+
+    /** Lists the pods that are neither terminating nor finished. An evicted pod stays listed as Failed. */
+    private static List<LiveObject> listActivePods(LiveObject workload, KubernetesObjects objects)
+            throws ProblemException, InterruptedException {
+        if (workload.selector().isEmpty()) {
+            return List.of();
+        }
+        return objects.list("v1", "Pod", workload.ref().namespace(), workload.selector()).stream()
+                .filter(pod -> pod.text("metadata", "deletionTimestamp").isEmpty())
+                .filter(pod -> !Set.of("Failed", "Succeeded")
+                        .contains(pod.text("status", "phase").orElse("")))
+                .toList();
+    }
+
+    private static boolean isStarting(LiveObject pod, ClusterSnapshot cluster) {
+        return isNew(pod, cluster.now())
+                && restarts(pod) <= MAX_STARTUP_RESTARTS
+                && findLostNode(pod, cluster).isEmpty();
+    }
+
+    private static Optional<String> findLostNode(LiveObject pod, ClusterSnapshot cluster) {
+        return pod.text("spec", "nodeName")
+                .filter(name ->
+                        cluster.nodes().stream().anyMatch(node -> node.name().equals(name) && !node.isReady()));
+    }
+
+    /** The age can be negative, because the cluster's clock may be ahead of this computer's. */
+    private static boolean isNew(LiveObject object, Instant now) {
+        return object.createdAt()
+                .filter(created -> Duration.between(created, now).abs().compareTo(STARTUP_GRACE) < 0)
+                .isPresent();
+    }
+
+    private static boolean isReady(LiveObject pod) {
+        return pod.condition("Ready").filter(LiveObject.Condition::isTrue).isPresent();
+    }
+
+    private static long restarts(LiveObject pod) {
+        return pod.items("status", "containerStatuses").stream()
+                .mapToLong(container -> container.number("restartCount"))
+                .sum();
+    }
+
+    private static boolean matchesAny(List<WorkloadSelector> selectors, LiveObject workload) {
+        return selectors.stream().anyMatch(selector -> selector.matches(workload.ref()));
+    }
+
+    private static String imageTag(LiveObject workload) {
+        return workload.items("spec", "template", "spec", "containers").stream()
+                .findFirst()
+                .flatMap(container -> container.text("image"))
+                .map(image -> image.replaceFirst("@.*", ""))
+                .filter(image -> image.lastIndexOf(':') > image.lastIndexOf('/'))
+                .map(image -> ImageName.of(image).reference())
+                .orElse("");
+    }
+}

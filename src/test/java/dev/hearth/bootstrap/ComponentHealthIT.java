@@ -1,0 +1,285 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.bootstrap;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearth.cli.ExitCodes;
+import dev.hearth.domain.cluster.ClusterDraft;
+import dev.hearth.domain.kubernetes.KubernetesManifest;
+import dev.hearth.domain.kubernetes.ObjectRef;
+import dev.hearth.manifest.ArgoCdManifests;
+import dev.hearth.manifest.CertManagerManifests;
+import dev.hearth.manifest.MetalLbManifests;
+import dev.hearth.manifest.SealedSecretsManifests;
+import dev.hearth.manifest.TraefikManifests;
+import dev.hearth.manifest.YamlDocuments;
+import dev.hearth.simulator.data.FieldMaps;
+import dev.hearth.simulator.data.SimulatedObjectStore;
+import dev.hearth.simulator.model.SimulatedWorld;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Breaks one component at a time and checks what {@code hearth status} reports for all of them. */
+class ComponentHealthIT extends AbstractCommandTest {
+    private static final ObjectRef CORE_DNS = new ObjectRef("apps/v1", "Deployment", "kube-system", "coredns");
+    private static final ObjectRef KUBE_VIP = new ObjectRef("apps/v1", "DaemonSet", "kube-system", "kube-vip-ds");
+    private static final ObjectRef SPEAKER = new ObjectRef("apps/v1", "DaemonSet", "metallb-system", "speaker");
+
+    @Test
+    void namesEachBrokenComponentAndNoOther() throws Exception {
+        build(3, "platform");
+        assertStatus(ExitCodes.OK, Map.of(), "3/3 nodes available", "VIP 192.168.5.200 on node", "valid until");
+        assertEquals(7, reportedComponents().size());
+        assertEquals(
+                api().version(), reportedComponents().getFirst().path("version").asText());
+        patch(
+                TraefikManifests.DEPLOYMENT,
+                Map.of(
+                        "spec",
+                        Map.of(
+                                "template",
+                                Map.of(
+                                        "spec",
+                                        Map.of(
+                                                "containers",
+                                                List.of(Map.of(
+                                                        "name",
+                                                        "traefik",
+                                                        "image",
+                                                        "mirror:5000/traefik:v3.0.1@sha256:0a")))))));
+        adapters.homelab().clock().sleep(Duration.ofSeconds(20));
+        assertStatus(ExitCodes.OK, Map.of(), " v3.0.1 ");
+        SimulatedObjectStore healthy = change(SimulatedObjectStore::copy);
+
+        crashLoop(CORE_DNS);
+        assertStatus(
+                ExitCodes.DEGRADED,
+                Map.of("k3s", "degraded pod-crashes"),
+                "k3s: Container coredns keeps crashing (CrashLoopBackOff)",
+                "kubectl logs -n kube-system");
+        restore(healthy);
+
+        delete(KUBE_VIP);
+        assertStatus(
+                ExitCodes.BROKEN,
+                Map.of("kube-vip", "down workload-missing vip-unreachable"),
+                "kube-vip: Workload kube-vip-ds is missing",
+                "Next: hearth repair " + plan);
+        restore(healthy);
+
+        patch(SealedSecretsManifests.CONTROLLER, Map.of("spec", Map.of("replicas", 0)));
+        assertStatus(ExitCodes.DEGRADED, Map.of("sealed-secrets", "down workload-scaled-to-zero"), "kubectl scale");
+        restore(healthy);
+
+        crashLoop(CertManagerManifests.CONTROLLER);
+        assertStatus(ExitCodes.DEGRADED, Map.of("cert-manager", "down pod-crashes"), "OOMKilled");
+        restore(healthy);
+
+        patch(CertManagerManifests.WILDCARD, Map.of("status", conditions("Ready", "False", "Expired", "it expired")));
+        assertStatus(ExitCodes.DEGRADED, Map.of("cert-manager", "degraded wildcard-not-ready"), "(Expired)");
+        restore(healthy);
+
+        delete(SPEAKER);
+        assertStatus(ExitCodes.DEGRADED, Map.of("metallb", "down workload-missing"), "speaker is missing");
+        restore(healthy);
+
+        // Traefik is down too because its own probe fails, not because it depends on MetalLB.
+        delete(MetalLbManifests.GENERAL_POOL);
+        delete(new ObjectRef(MetalLbManifests.API, "IPAddressPool", MetalLbManifests.NAMESPACE, "traefik"));
+        assertStatus(
+                ExitCodes.BROKEN,
+                Map.of("metallb", "down metallb-not-configured", "traefik", "down ingress-unreachable"),
+                "MetalLB has no IPAddressPool",
+                "<pending>");
+        restore(healthy);
+
+        delete(TraefikManifests.DEPLOYMENT);
+        assertStatus(ExitCodes.BROKEN, Map.of("traefik", "down workload-missing"), "traefik is missing");
+        restore(healthy);
+
+        crashLoop(ArgoCdManifests.SERVER);
+        assertStatus(ExitCodes.DEGRADED, Map.of("argo-cd", "down pod-crashes"), "argocd-server keeps crashing");
+        restore(healthy);
+
+        adapters.homelab().setPower("node3", false);
+        assertStatus(
+                ExitCodes.DEGRADED,
+                Map.of("k3s", "degraded node-unavailable"),
+                "Server node3 is unreachable",
+                "2/3 nodes available",
+                "then run hearth status " + plan);
+        adapters.homelab().clock().sleep(Duration.ofMinutes(1));
+        assertStatus(ExitCodes.DEGRADED, Map.of("k3s", "degraded node-unavailable"), "Ready=Unknown");
+
+        adapters.homelab().setPower("node2", false);
+        assertEquals(ExitCodes.BROKEN, run("status", plan, "--json"), this::output);
+        assertEquals(
+                List.of("down", "unknown", "unknown", "unknown", "unknown", "unknown", "unknown"),
+                reportedComponents().stream()
+                        .map(component -> component.path("state").asText())
+                        .toList());
+    }
+
+    @Test
+    void reportsSyncErrorsButNotPendingSyncs() throws Exception {
+        ClusterDraft draft = adapters.initialDraft();
+        ClusterDraft.Git git = new ClusterDraft.Git("ssh", "git@git.example.com:ann/home.git", "", "", "");
+        adapters.planFiles().write(draft.withPlatform(draft.platform().withGit(git)), Path.of(plan));
+        assertEquals(ExitCodes.OK, run("apply", plan, "--accept-new-host-keys"), this::output);
+        assertStatus(ExitCodes.OK, Map.of(), "6/6 Applications Synced", "1/1 SealedSecrets synced");
+
+        Map<String, Object> error = conditions("ComparisonError", "", "", "Permission denied (publickey)");
+        patch(ArgoCdManifests.application("users-own"), Map.of("status", error));
+        ObjectRef traefik = ArgoCdManifests.application("traefik");
+        patch(
+                traefik,
+                Map.of(
+                        "status",
+                        Map.of("sync", Map.of("status", "OutOfSync"), "health", Map.of("status", "Degraded"))));
+        assertStatus(ExitCodes.OK, Map.of(), "5/6 Applications Synced");
+
+        patch(traefik, Map.of("status", error));
+        assertStatus(
+                ExitCodes.DEGRADED,
+                Map.of("argo-cd", "degraded application-sync-failed"),
+                "Application traefik cannot sync (ComparisonError)",
+                "Permission denied (publickey)");
+    }
+
+    @Test
+    void toleratesStartingPodsForTwoMinutes() throws Exception {
+        build(1, "control-plane");
+        Map<String, Object> creating = Map.of("state", Map.of("waiting", Map.of("reason", "ContainerCreating")));
+        stopPods(new ObjectRef("apps/v1", "Deployment", "kube-system", "metrics-server"), creating);
+        assertStatus(ExitCodes.OK, Map.of(), "all health checks passed");
+
+        stopPods(CORE_DNS, creating);
+        assertStatus(ExitCodes.OK, Map.of("k3s", "unknown workload-starting"), "not every component could be checked");
+
+        adapters.homelab().clock().sleep(Duration.ofMinutes(2));
+        assertStatus(
+                ExitCodes.DEGRADED,
+                Map.of("k3s", "degraded workload-not-ready workload-not-ready"),
+                "Deployment coredns is not ready");
+    }
+
+    /**
+     * Runs the command as text and as JSON.
+     *
+     * @param notHealthy the state and the problem codes of each component that is not healthy
+     */
+    private void assertStatus(int exitCode, Map<String, String> notHealthy, String... phrases) throws Exception {
+        assertEquals(exitCode, run("status", plan), this::output);
+        for (String phrase : phrases) {
+            assertTrue(out.toString().contains(phrase), () -> phrase + " is missing in:\n" + output());
+        }
+        assertFalse(out.toString().contains("{"), this::output);
+        assertEquals(exitCode, run("status", plan, "--json"), this::output);
+        Map<String, String> reported = new TreeMap<>();
+        for (JsonNode component : reportedComponents()) {
+            List<String> words = new ArrayList<>(List.of(component.path("state").asText()));
+            component
+                    .path("problems")
+                    .forEach(problem -> words.add(problem.path("code").asText()));
+            if (!words.equals(List.of("healthy"))) {
+                reported.put(component.path("id").asText(), String.join(" ", words));
+            }
+        }
+        assertEquals(notHealthy, reported, this::output);
+    }
+
+    private List<JsonNode> reportedComponents() throws Exception {
+        return new ObjectMapper()
+                .readTree(out.toString().lines().toList().getLast())
+                .path("components")
+                .valueStream()
+                .toList();
+    }
+
+    private void crashLoop(ObjectRef workload) throws Exception {
+        stopPods(
+                workload,
+                Map.of(
+                        "name", workload.name(),
+                        "restartCount", 5,
+                        "state", Map.of("waiting", Map.of("reason", "CrashLoopBackOff")),
+                        "lastState", Map.of("terminated", Map.of("reason", "OOMKilled", "exitCode", 137))));
+    }
+
+    /** Replaces a Deployment by one whose only pod is new and not ready. */
+    private void stopPods(ObjectRef workload, Map<String, Object> containerStatus) throws Exception {
+        String created = adapters.clock().instant().toString();
+        Map<String, String> labels = Map.of("stopped", workload.name());
+        delete(workload);
+        patch(
+                workload,
+                Map.of(
+                        "metadata", Map.of("creationTimestamp", created),
+                        "spec", Map.of("replicas", 1, "selector", Map.of("matchLabels", labels)),
+                        "status", Map.of("updatedReplicas", 1, "unavailableReplicas", 1)));
+        patch(
+                new ObjectRef("v1", "Pod", workload.namespace(), workload.name() + "-stopped"),
+                Map.of(
+                        "metadata", Map.of("creationTimestamp", created, "labels", labels),
+                        "status", Map.of("containerStatuses", List.of(containerStatus))));
+        // The simulator adds a ready pod for each Deployment, which would hide the stopped one.
+        for (String node : nodeNames()) {
+            api().objects().cordon(node);
+        }
+        api().objects().delete(new ObjectRef("v1", "Pod", workload.namespace(), workload.name() + "-0"));
+    }
+
+    private static Map<String, Object> conditions(String type, String status, String reason, String message) {
+        return Map.of(
+                "conditions", List.of(Map.of("type", type, "status", status, "reason", reason, "message", message)));
+    }
+
+    private void patch(ObjectRef ref, Map<String, Object> fields) throws Exception {
+        Map<String, Object> identity = Map.of(
+                "apiVersion", ref.apiVersion(),
+                "kind", ref.kind(),
+                "metadata", Map.of("name", ref.name(), "namespace", ref.namespace()));
+        KubernetesManifest manifest = YamlDocuments.toManifest(FieldMaps.merge(identity, fields));
+        Instant now = adapters.clock().instant();
+        change(store -> {
+            store.patch(manifest, now);
+            return store;
+        });
+    }
+
+    private void delete(ObjectRef ref) throws Exception {
+        change(store -> {
+            store.delete(ref);
+            return store;
+        });
+    }
+
+    private void restore(SimulatedObjectStore healthy) throws Exception {
+        change(store -> {
+            store.restoreFrom(healthy);
+            return store;
+        });
+        for (String node : nodeNames()) {
+            api().objects().uncordon(node);
+        }
+        adapters.homelab().clock().sleep(Duration.ofSeconds(20));
+        assertStatus(ExitCodes.OK, Map.of());
+    }
+
+    /** Changes the stored objects directly, which also works while the VIP is down. */
+    private SimulatedObjectStore change(UnaryOperator<SimulatedObjectStore> change) throws Exception {
+        SimulatedWorld world = adapters.homelab().world();
+        return world.withLock(now -> change.apply(world.cluster().objectStore()));
+    }
+}
