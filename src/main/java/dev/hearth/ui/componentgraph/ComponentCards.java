@@ -147,14 +147,20 @@ public final class ComponentCards {
             Stream<Problem> dryRunProblems = ordinals.stream()
                     .flatMap(ordinal -> dryRun.apply(ordinal).problem().stream())
                     .filter(problem -> observed.problems().stream().noneMatch(known -> known.code() == problem.code()));
+            List<NodeRow> nodes = nodeRows(info, node -> memberState(node, members));
+            // The node watch reports a lost node before the next health check does.
+            boolean outdated = observed.state() == ComponentHealth.State.HEALTHY
+                    && nodes.stream()
+                            .anyMatch(node -> node.state() == ComponentState.NOT_READY
+                                    || node.state() == ComponentState.DEGRADED);
             return new ComponentCard(
                     info,
-                    healthState(observed.state()),
+                    outdated ? ComponentState.DEGRADED : healthState(observed.state()),
                     observed.version(),
-                    labels.texts().get(observed.keyFigure()),
+                    outdated ? "" : labels.texts().get(observed.keyFigure()),
                     0,
                     Optional.of(drift),
-                    nodeRows(info, node -> memberState(node, members)),
+                    nodes,
                     Stream.concat(observed.problems().stream(), dryRunProblems)
                             .distinct()
                             .toList(),

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import javafx.beans.property.DoubleProperty;
 import javafx.beans.property.SimpleDoubleProperty;
 import javafx.beans.value.ObservableValue;
+import javafx.geometry.NodeOrientation;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.FlowPane;
@@ -107,6 +108,10 @@ public final class StepDetailPane extends UncachedScrollPane {
             Label name = label(texts().get("run.fact." + fact.kind()), "run-fact-name");
             Label text = label(fact.text(), fact.verbatim() ? "h-mono" : "run-fact", "h-small");
             text.setId("run-fact-" + fact.kind());
+            if (fact.text().contains("\n")) {
+                // At some widths, JavaFX throws in PrismTextLayout when it wraps a multi-line text right-to-left.
+                text.setNodeOrientation(NodeOrientation.LEFT_TO_RIGHT);
+            }
             factLabels.add(text);
             content.getChildren().add(new CachingVBox(1, name, text));
         }

@@ -165,6 +165,15 @@ class ComponentCardsTest {
     }
 
     @Test
+    void degradesHealthyK3sAsSoonAsNodeIsNotReady() {
+        List<ClusterMember> members =
+                List.of(ClusterMember.of(prepared.spec().firstServer(), Map.of("Ready", "False")));
+        List<ComponentCard> shown = cards.forCluster(List.of(healthy(K3S), healthy(TRAEFIK)), run()::step, members);
+        assertEquals(ComponentState.DEGRADED, card(shown, K3S).state());
+        assertEquals(ComponentState.HEALTHY, card(shown, TRAEFIK).state());
+    }
+
+    @Test
     void selectionFollowsEarliestFaultUntilUserPicksCard() {
         ComponentGraphViewModel model = new ComponentGraphViewModel();
         model.show(cards.forCluster(List.of(down(METALLB), down(TRAEFIK)), run()::step, List.of()));
