@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package dev.hearth.domain.component;
+
+import dev.hearth.domain.message.Message;
+import dev.hearth.domain.problem.Problem;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The observed health of one component. It is never derived from another component's health, and it says nothing about
+ * drift.
+ *
+ * @param version the running version; empty if it could not be read
+ * @param keyFigure the one fact that best summarizes the component, such as its ready nodes; may be empty
+ * @param problems the causes, each with its next action, most serious first; at least one if the component is degraded
+ *     or down
+ */
+public record ComponentHealth(ComponentId id, State state, String version, Message keyFigure, List<Problem> problems) {
+    public ComponentHealth {
+        problems = List.copyOf(problems);
+        if (state.isFaulty() && problems.isEmpty()) {
+            throw new IllegalArgumentException(id + " is " + state + " without a cause");
+        }
+    }
+
+    /**
+     * Returns the health of a component that was checked. A blocking problem means that it is down, and a warning that
+     * it is degraded. A notice explains why the check has no result yet.
+     */
+    public static ComponentHealth of(ComponentId id, String version, Message keyFigure, List<Problem> problems) {
+        List<Problem> sorted = problems.stream()
+                .sorted(Comparator.comparing(ComponentHealth::stateFor, Comparator.comparing(State::urgency))
+                        .reversed())
+                .toList();
+        State state = sorted.isEmpty() ? State.HEALTHY : stateFor(sorted.getFirst());
+        return new ComponentHealth(id, state, version, keyFigure, sorted);
+    }
+
+    private static State stateFor(Problem problem) {
+        return switch (problem.severity()) {
+            case BLOCKING -> State.DOWN;
+            case SHOULD_FIX -> State.DEGRADED;
+            case INFO -> State.UNKNOWN;
+        };
+    }
+
+    /** Returns the health of a component that could not be checked. */
+    public static ComponentHealth unknown(ComponentId id) {
+        return new ComponentHealth(id, State.UNKNOWN, "", Message.EMPTY, List.of());
+    }
+
+    /** Whether a component works. */
+    public enum State {
+        /** The component was checked and works. */
+        HEALTHY,
+        /** The component works in part, or with less redundancy than planned. */
+        DEGRADED,
+        /** The component does not do its job. */
+        DOWN,
+        /** The component could not be checked. */
+        UNKNOWN;
+
+        public boolean isFaulty() {
+            return this == DEGRADED || this == DOWN;
+        }
+
+        private int urgency() {
+            return switch (this) {
+                case HEALTHY -> 0;
+                case UNKNOWN -> 1;
+                case DEGRADED -> 2;
+                case DOWN -> 3;
+            };
+        }
+    }
+}
